@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A cluster that needs no further server: each of three or five JVMs runs a ZooKeeper server beside
- * its node. {@code docs/zookeeper.md} has the rules and the costs. While one JVM restarts, the
- * other servers log harmless errors.
+ * A cluster without separate ZooKeeper servers: each of three or five JVMs runs an embedded server
+ * beside its node. {@code docs/zookeeper.md} describes the rules and drawbacks of this setup. While
+ * one JVM restarts, the other servers log harmless errors.
  */
 public final class EmbeddedEnsemble {
   private static final Logger log = LoggerFactory.getLogger(EmbeddedEnsemble.class);
@@ -104,10 +104,10 @@ public final class EmbeddedEnsemble {
   }
 
   /**
-   * Throws if this server's name resolves to loopback while others do not, as when Debian's {@code
-   * /etc/hosts} maps it to 127.0.1.1. A server listens only on that address, so the others could
-   * not reach it. Listening on all interfaces would be unsafe, because the quorum ports have no
-   * login.
+   * Throws if this server's host name resolves to a loopback address, but another server's name
+   * does not. Debian's {@code /etc/hosts} causes that with 127.0.1.1. This server would then listen
+   * only on loopback, where the other servers cannot reach it. Listening on all interfaces instead
+   * would be unsafe, because ZooKeeper's quorum ports have no login.
    */
   private static void requireReachable(String own, List<String> hosts) {
     for (String other : hosts) {

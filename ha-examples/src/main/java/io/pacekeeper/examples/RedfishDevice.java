@@ -29,9 +29,9 @@ import java.util.stream.Stream;
 
 /**
  * A complete fencing device, which cuts the power of a host through its management board (BMC),
- * using the Redfish protocol. A node's fencing port is the URL of its system on that board. The JVM
- * must trust the certificates of the boards. For a reboot, the cluster calls {@link #off} and then
- * {@link #on}.
+ * using the Redfish protocol. Set each node's fencing port to the Redfish URL of its host on that
+ * board. The JVM must trust the certificates of the boards. For a reboot, the cluster calls {@link
+ * #off} and then {@link #on}.
  */
 public final class RedfishDevice implements FencingDevice {
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -22,16 +22,17 @@ public final class CurrentRun {
   }
 
   /**
-   * Returns whether a run was interrupted, or has noticed the request to end. Unlike {@link
-   * #givesUp}, this is false during a grace period, in which a failed call may still be retried.
+   * Returns whether a run was interrupted, or has noticed the request to end. A run that continues
+   * in its grace period has not been told to end, so a failed call may still be retried. {@link
+   * #givesUp} differs in this: it can be true during the grace period.
    */
   public static boolean wasToldToEnd(@Nullable JobRun run) {
     return run instanceof RunActivation own && own.wasToldToEnd();
   }
 
   /**
-   * Returns whether a run's activation is invalid. Unlike {@code isValid()}, this method does not
-   * record that the run has noticed the request to end.
+   * Returns whether a run's activation is invalid. Internal code uses this method because {@code
+   * isValid()} has a side effect: it records that the application knows that the run must end.
    */
   public static boolean hasLostPermission(JobRun run) {
     return run instanceof RunActivation own && own.hasLostPermission();
@@ -49,8 +50,8 @@ public final class CurrentRun {
 
   /**
    * Returns the exception to throw if Spring advice calls the method of an {@code exactlyOnce} job
-   * again after its transaction has committed. The run then fails, even if the advice catches the
-   * exception.
+   * a second time, after the first call has committed. Also marks the run as failed, in case the
+   * advice catches the exception.
    */
   public static RuntimeException refuseFurtherCall(JobRun run) {
     return Objects.requireNonNull(((RunActivation) run).transaction).refuseFurtherCall();

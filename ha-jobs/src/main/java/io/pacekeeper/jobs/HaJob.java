@@ -8,37 +8,43 @@ import java.lang.annotation.Target;
 
 /**
  * Declares a method as a scheduled job. The method has no parameter or one {@link JobRun}. It
- * returns {@code void} or a {@link java.util.concurrent.CompletionStage}; the run then lasts until
- * that stage completes. Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. In
- * Spring, a job with none of them takes the schedule of the method's {@code @Scheduled}, and then
- * runs only on instances with {@code @EnableScheduling}.
+ * returns {@code void} or a {@link java.util.concurrent.CompletionStage}. In the latter case, the
+ * run lasts until that stage completes.
  *
- * <p>{@code @Location}, {@code @Colocate} and {@code @StartAfter} on the class apply to all its
- * jobs. Other annotations for services are refused there. If the class is a {@code @HaResource},
- * its annotations configure that service instead, and its jobs run only on a node where the service
- * is active: on the primary of a promotable service, or on any one instance of a clone.
+ * <p>Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. A duration needs a unit,
+ * as in {@code 30s}. Without Spring, call {@link Job#annotated}, or add the {@code @HaResource}
+ * object to the node.
  *
- * <p>The Spring Boot starter finds this annotation on beans, and resolves placeholders in its
- * string values. Without Spring, call {@link Job#annotated}, or add the {@code @HaResource} object
- * to the node. A duration needs a unit, as in {@code 30s}, but in Spring a rate or delay without
- * one means milliseconds.
+ * <p>If the class is a {@code @HaResource}, its jobs run only where that service is active: on the
+ * primary of a promotable service, or on any one instance of a clone. The class's annotations then
+ * configure the service. On any other class, {@code @Location}, {@code @Colocate} and
+ * {@code @StartAfter} apply to all its jobs, and the other annotations for services are refused.
  *
- * <p>In Spring, advice such as {@code @Transactional} applies to the method, except {@code @Async}:
+ * <h2>In Spring</h2>
+ *
+ * <ul>
+ *   <li>The starter finds this annotation on beans, and resolves placeholders in its strings.
+ *   <li>A rate or delay without a unit means milliseconds.
+ *   <li>If this annotation sets no schedule, the method's {@code @Scheduled} supplies it. The job
+ *       then runs only in JVMs with {@code @EnableScheduling}.
+ *   <li>If the context has an {@code ObservationRegistry}, each run is an observation {@code
+ *       pacekeeper.job.run}, whose tag {@code resource} names the job. With Micrometer Tracing,
+ *       each run has a span {@code job ID}.
+ * </ul>
+ *
+ * <p>Spring's AOP advice, such as {@code @Transactional}, applies to the method. Only
+ * {@code @Async} does not.
  *
  * <ul>
  *   <li>The run fails if advice skips the method, or swallows the exception of the last call.
- *   <li>Advice may call the method several times, for example once for each tenant. After the run
- *       was interrupted or has noticed the request to end, further calls are refused, and the run
- *       does not succeed.
- *   <li>If the method returns a stage, the run waits for the stages of all calls. It fails if one
- *       of them fails, unless retry advice has repeated that call.
+ *   <li>Advice may call the method several times, for example once for each tenant. Once the run
+ *       was interrupted or has noticed the request to end, a further call is refused, and the run
+ *       then does not succeed.
+ *   <li>If the method returns a {@code CompletionStage}, the run waits for the stages of all calls.
+ *       If a stage fails, the run fails, unless retry advice has repeated that call.
  *   <li>Your own advice counts as retry advice if its class name contains {@code Retry}. Its {@code
  *       proceed()} then throws if the stage fails.
  * </ul>
- *
- * <p>If the Spring context has an {@code ObservationRegistry}, each run is an observation {@code
- * pacekeeper.job.run}, whose tag {@code resource} names the job. With Micrometer Tracing, each run
- * has a span {@code job ID}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
@@ -81,8 +87,9 @@ public @interface HaJob {
   boolean exactlyOnce() default false;
 
   /**
-   * Whether a later successful run also does the work of earlier due times, although the job calls
-   * {@link JobRun#dueTime}. See {@link Job#makesUpForEarlier}.
+   * Whether a successful run also does the work of earlier due times that have failed. Set this
+   * option if the job calls {@link JobRun#dueTime} only for a key or for logging. See {@link
+   * Job#makesUpForEarlier}.
    */
   boolean makesUpForEarlier() default false;
 

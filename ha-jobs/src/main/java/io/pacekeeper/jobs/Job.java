@@ -40,8 +40,7 @@ public final class Job {
      * with {@code join()} rather than {@code get()}, because an interrupt makes {@code get()} throw
      * while the work continues.
      *
-     * @throws Exception if the run has failed, which does not count as a failure of the resource or
-     *     the node
+     * @throws Exception to fail this run. The job's resource and its node do not count as failed
      */
     void run(JobRun run) throws Exception;
   }
@@ -81,8 +80,10 @@ public final class Job {
    * Friday.
    *
    * <p>If you change a schedule to {@code @manual}, the job keeps its pending retries and open due
-   * times. If you change it back, the job does not catch up on the time in between. A manual job
-   * that keeps failing moves to another node only when a retry is pending.
+   * times. If you change it back, the job does not catch up on the time in between.
+   *
+   * <p>A job that keeps failing normally {@linkplain #retries moves to another node}. A manual job
+   * does so only when a retry is pending.
    */
   public static Job cron(String id, String expression, ZoneId zone, Body body) {
     return new Job(
@@ -149,18 +150,24 @@ public final class Job {
   }
 
   /**
-   * Sets how many missed runs the job catches up on, from 0 to 1,000. Default 1. The job runs that
-   * many of the latest missed due times, oldest first, and skips the older ones.
+   * Sets how many missed runs the job catches up on, from 0 to 1,000. Default 1. For example, if an
+   * hourly job with a value of 2 has missed 01:00, 02:00 and 03:00, it skips 01:00, and runs 02:00
+   * and then 03:00.
    *
-   * <p>With a value above 0, two kinds of jobs leave the older due times open for an administrator
-   * to run instead of skipping them: jobs with {@link #exactlyOnce}, and jobs that {@linkplain
-   * JobRun#dueTime read their due time} and have a period of at least five minutes.
+   * <p>If the value is above 0, two kinds of jobs do not skip the older due times, but leave them
+   * open for an administrator to run:
    *
-   * <p>With 0, a late run is skipped. Delays that Pacekeeper causes do not count: waiting for a
+   * <ul>
+   *   <li>jobs with {@link #exactlyOnce};
+   *   <li>jobs that {@linkplain JobRun#dueTime read their due time} and have a period of at least
+   *       five minutes.
+   * </ul>
+   *
+   * <p>With 0, a late run is skipped, unless Pacekeeper itself has delayed the run by waiting for a
    * free thread, for the backoff after crashes, or for a run on a lost node to end.
    *
-   * <p>Nothing is caught up for a period in which the job was turned off on all nodes, including
-   * nodes that are down but still listed in the status.
+   * <p>A job does not catch up on a period in which it was turned off on all nodes. A node that is
+   * down counts as one of these nodes while the status still lists it.
    */
   public Job catchUp(int value) {
     catchUp = value;
@@ -188,10 +195,12 @@ public final class Job {
   }
 
   /**
-   * Declares that a later successful run also does the work of earlier due times. Default false.
-   * Set this option if the job {@linkplain JobRun#dueTime reads its due time} only as a key or for
-   * logging. The job then behaves as if it never read that time, so failed due times stay open only
-   * with a {@link #catchUp} above 1. The option cannot be combined with {@link #exactlyOnce}.
+   * Declares that a successful run also does the work of earlier due times. Default false.
+   *
+   * <p>If a job {@linkplain JobRun#dueTime reads its due time}, Pacekeeper normally assumes that
+   * each run handles only its own period, and keeps failed due times open. Set this option if the
+   * job uses the time only as a key or for logging. Failed due times then stay open only if {@link
+   * #catchUp} is above 1. The option cannot be combined with {@link #exactlyOnce}.
    */
   public Job makesUpForEarlier(boolean value) {
     makesUpForEarlier = value;
@@ -204,10 +213,10 @@ public final class Job {
    * <p>Retries survive a failover. The exception is logged as a warning if the run is tried again
    * or was asked to end, and otherwise as an error.
    *
-   * <p>After three failures in a row, the job moves to another node. A job that constraints tie to
-   * services moves only after ten minutes of failures, and not again until a run succeeds or an
-   * administrator runs a cleanup. To move the job after every five failures instead, add {@code
-   * resource(it -> it.migrationThreshold(5))}.
+   * <p>After three failures in a row, the job moves to another node. If constraints tie the job to
+   * services, it moves only after ten minutes of failures. Such a job does not move again until a
+   * run succeeds or an administrator runs {@code pk resource cleanup}. To move the job after every
+   * five failures instead, add {@code resource(it -> it.migrationThreshold(5))}.
    */
   public Job retries(int value) {
     retries = value;
@@ -231,17 +240,18 @@ public final class Job {
   }
 
   /**
-   * Sets how long a deployment or another stop waits for a run before it interrupts the run.
-   * Default one minute. When the node's lease ends, the run is interrupted at once, unless it has a
-   * <em>grace period</em>: a time for which a run may outlive the lease.
+   * Sets how long a stop of the job, as in a deployment, waits for the current run before
+   * interrupting it. Default one minute. This timeout does not apply when the node's lease ends:
+   * the run is then interrupted at once, unless it has a <em>grace period</em>, a time for which it
+   * may outlive the lease.
    *
-   * <p>A node that shuts down moves its services while it waits for the run, except those that
-   * constraints tie to the job. Neither {@code drainTimeout} nor {@code operationThreads} shortens
-   * the wait.
+   * <p>When a node shuts down, its services do not wait for the run, unless constraints tie them to
+   * the job. The run gets its full timeout regardless of the node's {@code drainTimeout} and {@code
+   * operationThreads}.
    *
-   * <p>During a deployment that changes this value, the value of the release in force decides when
-   * a run that does not end halts its JVM. The run is interrupted at least 10 seconds before that
-   * halt.
+   * <p>If the run does not end in time, the node halts its JVM. While a deployment is changing this
+   * timeout, the time of that halt follows from the value in the release that is in force. The run
+   * is interrupted at least 10 seconds before the halt.
    */
   public Job stopTimeout(Duration value) {
     stopTimeout = Objects.requireNonNull(value, "stopTimeout");
@@ -249,24 +259,33 @@ public final class Job {
   }
 
   /**
-   * Sets whether a run that ignores its interrupt is abandoned, so that the next run may overlap
-   * it. Default false: the job stays on its node until the run ends. The JVM is then halted if the
-   * node leaves, or when both the node's lease and the run's {@linkplain #stopTimeout(Duration)
-   * grace period} have ended.
+   * Sets whether the job abandons a run that ignores its interrupt, so that the next run may
+   * overlap the abandoned one. Default false: the job stays on its node until the run ends. The
+   * node then halts its JVM if it has to leave the cluster, or if both its lease and the run's
+   * {@linkplain #stopTimeout(Duration) grace period} end.
    *
-   * <p>With this option, a job restarts if a run goes on for 10 seconds after its {@link #timeout}.
-   * Later runs have a higher token, and that due time runs again only on request. The job waits
-   * instead while three abandoned runs go on in its node.
+   * <p>With this option, a run is abandoned in two cases:
    *
-   * <p>The job restarts on another node if there is one. A job that constraints tie to services
-   * restarts on the same node, together with the services that start after it. The restart is
-   * postponed while the job is unmanaged or in maintenance. When the job has to stop, it abandons a
-   * run 5 seconds after the interrupt, or at once if the lease is ending.
+   * <ul>
+   *   <li>The job has to stop. It abandons the run 5 seconds after the interrupt, or at once if the
+   *       lease is ending.
+   *   <li>The run has exceeded its {@link #timeout} by 10 seconds. The job restarts, so that later
+   *       runs have a higher fencing token. The abandoned due time runs again only on request.
+   * </ul>
    *
-   * <p>An abandoned run can no longer save checkpoints or commit with {@link #exactlyOnce}, but if
-   * it has already committed, it counts as a success. It no longer counts towards {@code
-   * jobThreads} or the limit for a connection pool. If the node is lost before it has stored the
-   * failure, the run counts as crashed.
+   * <p>The restart moves the job to another node if there is one. If constraints tie the job to
+   * services, it restarts on the same node, together with the services that start after it. The
+   * restart is postponed while the job is unmanaged or in maintenance, or while three abandoned
+   * runs are still going on in its node.
+   *
+   * <p>For an abandoned run, these rules apply:
+   *
+   * <ul>
+   *   <li>It can no longer save checkpoints or commit with {@link #exactlyOnce}. If it has already
+   *       committed, it counts as a success.
+   *   <li>It no longer counts towards {@code jobThreads} or the limit for a connection pool.
+   *   <li>It counts as crashed if the node is lost before the failure is stored.
+   * </ul>
    */
   public Job mayOverlap(boolean value) {
     mayOverlap = value;
@@ -277,9 +296,9 @@ public final class Job {
    * Changes the settings that a job shares with every resource, as in {@code resource(it ->
    * it.after("database"))}. The settings of the stop cannot be changed here.
    *
-   * <p>Constraints such as this one tie the job to a service. If an administrator moves the service
-   * while the job is between runs, the job stops at once. If a new release removes the service, the
-   * service stops without waiting for the job's run.
+   * <p>A constraint such as {@code after} ties the job to a service. If an administrator moves that
+   * service while the job is between runs, the job stops at once. If a new release removes the
+   * service, the service stops without waiting for the job's run.
    */
   public Job resource(Consumer<? super Resource.Builder> more) {
     settings = settings.andThen(more);

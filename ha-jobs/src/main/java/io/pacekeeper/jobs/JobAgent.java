@@ -403,7 +403,8 @@ final class JobAgent implements ResourceAgent {
       Throwable thrown = null;
       try {
         CurrentRun.call(body, run);
-        // With exactlyOnce, the commit alone decides whether the run has succeeded.
+        // A run that returned because the job is stopping normally does not count as a success.
+        // With exactlyOnce, only the commit decides that.
         if (run.transaction == null) {
           run.throwIfEndedEarly();
         }
@@ -517,8 +518,8 @@ final class JobAgent implements ResourceAgent {
 
     /** Under the lock, because a timeout also asks the run to end. */
     private synchronized Cause cause(RunActivation run, Throwable thrown) {
-      // A run that returned early may have committed its work. It must not count as timed out,
-      // because the job would then retry it.
+      // A run that returned because the job is stopping may already have committed its work. Do not
+      // report that run as timed out, because the job would then retry it.
       if (machine.hasTimedOut() && !run.hasEndedEarly()) {
         return Cause.TIMED_OUT;
       }

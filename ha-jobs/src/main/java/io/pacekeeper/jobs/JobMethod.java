@@ -37,7 +37,7 @@ public final class JobMethod {
   /** Calls the method. */
   @FunctionalInterface
   public interface Call {
-    /** Calls the job's method. Returns its result, such as a stage, and rethrows its exception. */
+    /** Calls the job's method, and returns its result. Rethrows the method's exception. */
     @Nullable Object with(@Nullable Object[] arguments) throws Throwable;
   }
 

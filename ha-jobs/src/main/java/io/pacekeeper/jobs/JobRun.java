@@ -8,14 +8,14 @@ import java.util.concurrent.CancellationException;
 /** One run of a job. Thread-safe. Later versions may add methods. */
 public interface JobRun {
   /**
-   * Returns the time for which this run is scheduled. It is the same in each attempt. It can be
-   * older than that of an earlier run, because {@code pk job run --due} repeats old due times. So
-   * do not skip work just because a later due time is done.
+   * Returns the time for which this run is scheduled. It is the same in each attempt. Due times do
+   * not always arrive in order, because {@code pk job run --due} repeats old ones. So do not skip
+   * work just because a later due time is done.
    *
    * <p>Once a job has called this method, Pacekeeper assumes that each run handles only its own
    * period, such as one day. Failed due times then stay open even after a later run has succeeded.
-   * This does not apply to a job with {@link Job#makesUpForEarlier}, a fixed delay, or a {@link
-   * Job#catchUp} of 0.
+   * The call has no such effect on a job with {@link Job#makesUpForEarlier}, a fixed delay, or a
+   * {@link Job#catchUp} of 0.
    */
   Instant dueTime();
 
@@ -29,11 +29,14 @@ public interface JobRun {
   long fencingToken();
 
   /**
-   * Returns whether the cluster has asked this run to end, and is waiting for it.
+   * Returns whether the cluster has asked this run to end, and is waiting for it. Call this method
+   * before each step of the work, but not after the last one, because a result of true can change
+   * the run's outcome:
    *
-   * <p>If this method returns true because the job is stopping, the run counts as ended early,
-   * whether it then throws or returns. So call it before each step of the work, but not after the
-   * last one. If it returns true because of the job's own timeout, the run fails only if it throws.
+   * <ul>
+   *   <li>If the job is stopping, the run counts as ended early, even if it then returns normally.
+   *   <li>If the job's own timeout has passed, the run fails only if it throws.
+   * </ul>
    */
   boolean isAskedToEnd();
 
@@ -54,9 +57,9 @@ public interface JobRun {
    * stays valid while a deployment waits for the run.
    *
    * <p>You can store 9 keys and 2 KB in the job's checkpoints. No key may begin with {@code job.}.
-   * A save that exceeds the rate limit waits instead of being refused, and Pacekeeper itself needs
-   * two saves for each run. While the run continues after its node has lost the lease, a save waits
-   * until the store is reachable again.
+   * Saves have a rate limit, and a save that exceeds it waits. Pacekeeper's own two saves for each
+   * run count towards that limit. During the run's grace period, a save waits until the store is
+   * reachable again.
    */
   Activation activation();
 

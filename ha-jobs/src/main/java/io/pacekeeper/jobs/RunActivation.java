@@ -138,8 +138,8 @@ final class RunActivation implements JobRun, Activation {
   }
 
   /**
-   * The opposite of {@link #isValid}, for internal callers: it does not record that the application
-   * has noticed the request to end.
+   * The opposite of {@link #isValid}, without its side effect of recording that the application
+   * knows that the run must end. Internal code calls this method instead.
    */
   boolean hasLostPermission() {
     return revoked || untilForcedStop().isZero();
@@ -177,7 +177,7 @@ final class RunActivation implements JobRun, Activation {
     // In a grace the permission of the job is over, although nobody has asked it to stop.
     boolean asked =
         !job.isValid() && (host.untilGraceInterrupts().isZero() || job.stopTimeLeft().isPresent());
-    // When the lease ends, the run is interrupted just before the node asks the job to stop.
+    // Check the lease too: when it ends, the run is interrupted before the job is asked to stop.
     return asked || untilForcedStop().isZero();
   }
 
@@ -193,11 +193,11 @@ final class RunActivation implements JobRun, Activation {
   /**
    * Throws if the job's method has returned because the job is stopping, since its work may then be
    * incomplete. That is assumed if the run has noticed the request to end, or has returned soon
-   * after its interrupt. A run that returns much later has ignored the interrupt, and has
-   * succeeded.
+   * after the stop interrupted it. A run that returns much later has evidently ignored the
+   * interrupt and finished its work.
    *
-   * <p>The interrupt of the job's own timeout does not count. The application may use that timeout
-   * as a time budget, and complete runs would then be retried.
+   * <p>An interrupt from the job's own timeout does not make this method throw. An application may
+   * deliberately work until that timeout and then return, and such a run must not be retried.
    */
   void throwIfEndedEarly() {
     boolean obeyedInterrupt =
@@ -306,8 +306,8 @@ final class RunActivation implements JobRun, Activation {
   }
 
   /**
-   * Like {@link #stopTimeLeft}, for internal callers: it does not record that the application has
-   * noticed the request to end.
+   * Like {@link #stopTimeLeft}, without its side effect of recording that the application knows
+   * that the run must end. Internal code calls this method instead.
    */
   Optional<Duration> untilStopEnds() {
     return job.stopTimeLeft();

@@ -21,11 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The transaction in which a run of a job with {@link Job#exactlyOnce} completes.
+ * The database transaction that commits both the work of a {@link Job#exactlyOnce} run and the
+ * record of its completion.
  *
  * <p>If a run commits while its node cannot reach the store, the job does not learn of the commit,
- * and tries the run again. {@link #complete} refuses that attempt before it does any work, and the
- * run then counts as successful.
+ * and tries the run again. {@link #complete} then finds the record, and refuses the new attempt
+ * before it does any work. The run counts as successful.
  */
 final class RunTransaction {
   private static final Logger LOG = LoggerFactory.getLogger(Job.class);

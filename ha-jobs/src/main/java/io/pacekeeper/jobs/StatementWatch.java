@@ -11,15 +11,20 @@ import org.slf4j.LoggerFactory;
  * Cancels the PostgreSQL statement in which an interrupted run is blocked. Neither JDBC nor the
  * driver says whether a connection is executing a statement, so this class looks for the driver in
  * the stack trace of the run's thread. The trace does not show which connection is in use, so a
- * statement on another PostgreSQL connection counts too.
+ * statement on another PostgreSQL connection is mistaken for one on the watched connection.
  *
  * <p>Cancelling is not always enough: a commit must not be cancelled, and a client whose connection
- * was dropped stays blocked. So this class closes the connection if the thread is still in the
- * driver after 5 s, or sooner if the job's stop has less time left. When the lease is ending, it
- * closes the connection wherever the thread is, because the halt would end the transaction anyway.
+ * was dropped stays blocked. So this class closes the connection in two cases:
  *
- * <p>In all other cases the connection stays open, also with other drivers, because a run that is
- * merely slow must still be able to commit.
+ * <ul>
+ *   <li>The thread is still in the driver after 5 s. The wait is shorter if the job's stop has
+ *       little time left.
+ *   <li>The lease is ending, whatever the thread is doing. Halting the JVM would end the
+ *       transaction anyway.
+ * </ul>
+ *
+ * <p>Otherwise the connection stays open, because a run that is merely slow must still be able to
+ * commit. The same goes for the connections of other drivers.
  *
  * <p>See {@code docs/design/jobs.md#interrupting-sql}.
  */

@@ -17,14 +17,18 @@ import org.postgresql.ssl.SingleCertValidatingFactory;
  * Passes the database's TLS certificate to the companion as text. With {@code
  * sslfactoryarg=classpath:database.pem} or {@code sys:database.pem}, the JDBC driver finds the
  * certificate through the application's class path or system properties, which the companion does
- * not have. The driver also accepts the PEM text itself in that property.
+ * not have. So this class puts the certificate's PEM text into {@code sslfactoryarg}, which the
+ * driver accepts too.
  */
 final class CompanionCertificate {
   private static final String ARGUMENT = "sslfactoryarg";
   private static final String CLASS_PATH = "classpath:";
   private static final String SYSTEM_PROPERTY = "sys:";
 
-  /** The driver also searches this class loader, because the node's threads inherit it. */
+  /**
+   * The loader for a {@code classpath:} certificate. The node's threads inherit it, so the driver
+   * searches the same loader.
+   */
   private final @Nullable ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /**

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
  * A connection to a cluster in PostgreSQL, for a program that reads or administers it without being
  * a node. Thread-safe. A request that fails throws a {@link io.pacekeeper.api.HaException}.
  *
- * <p>It uses one database connection, or three once it has been asked to locate a service. Every 20
- * s it briefly opens one more, or two in the latter case, to detect a new primary or PostgreSQL's
- * smart shutdown.
+ * <p>It keeps one database connection open. Every 20 s it briefly opens another, to detect a new
+ * primary or PostgreSQL's smart shutdown. Once it has been asked to locate a service, it keeps
+ * three connections, and briefly opens two.
  */
 public final class PostgresCluster implements AutoCloseable {
   private final DeferredClient client;

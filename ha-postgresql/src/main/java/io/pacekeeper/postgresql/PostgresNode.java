@@ -35,9 +35,11 @@ public final class PostgresNode {
    *
    * <p>On those connections, the node overrides timeouts, TCP options, the isolation level, {@code
    * targetServerType}, {@code preferQueryMode}, {@code readOnly}, {@code autosave} and {@code
-   * maxResultBuffer}. It closes a connection that has not answered for a quarter of the lease, but
-   * at least 1 s. OpenTelemetry's Java agent does not trace the node's requests, unless the driver
-   * lacks the internal methods that the node uses to bypass the agent.
+   * maxResultBuffer}. It closes a connection that has been silent for a quarter of the lease, or
+   * for 1 s if that is longer.
+   *
+   * <p>The node calls internal methods of the driver, so that OpenTelemetry's Java agent does not
+   * trace its requests. With a driver that lacks those methods, the requests are traced.
    *
    * <p>Three limits apply:
    *
@@ -45,8 +47,8 @@ public final class PostgresNode {
    *   <li>If a plugin of the driver needs further jars, the companion cannot connect, so a failover
    *       waits for the lease.
    *   <li>A server that does not know the JVM's time zone refuses the node.
-   *   <li>If the server does not allow {@code pg_current_wal_insert_lsn}, the node treats each
-   *       restart of the server as the promotion of a standby.
+   *   <li>If the node may not call {@code pg_current_wal_insert_lsn}, it cannot tell a restart of
+   *       the server from the promotion of a standby server, and assumes a promotion.
    * </ul>
    *
    * @param url a JDBC URL such as {@code jdbc:postgresql://db1,db2/shop}

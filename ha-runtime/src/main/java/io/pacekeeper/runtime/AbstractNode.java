@@ -77,8 +77,8 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
   }
 
   /**
-   * Returns whether this node runs external agents. Administrators can then assign it a resource
-   * with any id at any time.
+   * Returns whether this node runs external agents. If so, it may run resources that its
+   * application has not declared, because administrators can add those at any time.
    */
   boolean hostsAgents() {
     return false;

@@ -72,9 +72,10 @@ final class DeathProofs {
   }
 
   /**
-   * Makes {@link #close} leave the socket files behind, as if the JVM had died. A node calls this
-   * method if it has stopped all its resources but could not reach the store to say so. The next
-   * node on the machine then need not wait for the lease to expire.
+   * Makes {@link #close} leave the socket files behind, as if the JVM had died. The next node on
+   * this machine takes those files as proof that this node runs nothing, and need not wait for its
+   * lease to expire. A node calls this method if it has stopped all its resources but could not
+   * reach the store to say so.
    */
   void keep() {
     kept = true;

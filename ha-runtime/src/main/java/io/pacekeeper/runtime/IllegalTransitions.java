@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 /**
  * Reports that a node has changed its phase in a way that {@code NodeLifecycle} does not allow.
  *
- * <p>For users, this is only logged, also in their own tests. The list of legal transitions could
- * be what is wrong, and that must not stop their services.
+ * <p>In an application and its tests, the transition is only logged. The mistake could be in the
+ * list of legal transitions, and such a mistake must not stop any services.
  *
  * <p>Pacekeeper's own build names a file in the environment variable {@value #FILE_VARIABLE}. The
  * node then writes the error to that file and throws it, and the build fails if the file exists

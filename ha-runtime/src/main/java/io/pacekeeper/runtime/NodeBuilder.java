@@ -178,10 +178,12 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets the length of the node's lease, which the other nodes wait out before they take over from
-   * a lost host. A node that cannot renew its lease stops its resources well before the end: with
-   * the default, 11.5 to 14 seconds into an outage of the store. A shorter lease makes a failover
-   * faster, but the node then survives only shorter pauses. At least 500 ms. Default 20 seconds.
+   * Sets the length of the node's lease. If a host is lost, the other nodes wait until its lease
+   * expires before they take over. A shorter lease makes that failover faster, but the node then
+   * survives only shorter pauses. At least 500 ms. Default 20 seconds.
+   *
+   * <p>A node that cannot renew its lease stops its resources well before the lease expires. With
+   * the default, it does so 11.5 to 14 seconds into an outage of the store.
    */
   public B lease(Duration length) {
     options = options.withLease(LeaseOptions.ofLength(length));
@@ -193,9 +195,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * stops no resource. 0 picks a free port. By default no port is opened.
    *
    * <p>Give every node a port. Until all have one, an outage of the store can still stop resources.
-   * The peers that keep a node's lease alive are its witnesses. A node that cannot reach the DC's
-   * port has no witnesses, and is no witness for others. If the DC reaches no node outside its own
-   * zone or host, no node has witnesses.
+   *
+   * <p>The peers that keep a node's lease alive are called its witnesses. To have witnesses, or to
+   * be one, a node must be able to reach the DC's port. The DC in turn must reach a node outside
+   * its own zone or host, or else no node has witnesses.
    */
   public B peerPort(int port) {
     peers = peers.withPort(port);
@@ -212,7 +215,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * Sets the {@code host} or {@code host:port} at which other nodes reach the {@link #peerPort}.
    * The default is the bind address, or else the address from which this host reaches the store, or
    * else that of its first network interface. The node picks the default when it first connects to
-   * the store, and keeps looking for as long as the host has only a loopback address.
+   * the store. If the host has only a loopback address then, the node keeps looking for a better
+   * one.
    */
   public B peerAddress(String address) {
     peers = peers.withAddress(Objects.requireNonNull(address, "address"));
@@ -245,8 +249,8 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
 
   /**
    * Sets how long a leaving node waits for the cluster to move its resources, before it stops them
-   * itself. Default one minute. If constraints tie its services to jobs, the node adds the longest
-   * stop timeout of those jobs.
+   * itself. Default one minute. If constraints tie the node's services to jobs, the wait is
+   * extended by the longest stop timeout of those jobs.
    */
   public B drainTimeout(Duration timeout) {
     options = options.withTiming(options.timing().withDrainTimeout(timeout));
@@ -309,8 +313,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
   }
 
   /**
-   * Sets the number of nodes whose failure the DC plans for in advance. The nodes that run the most
-   * resources come first. Default 32. With 0, the DC makes no such plans.
+   * Sets for how many nodes the DC computes a failover in advance, so that it can react faster when
+   * one of them fails. The DC picks the nodes that run the most resources. Default 32. With 0,
+   * nothing is computed in advance.
    */
   public B successionPlans(int count) {
     options = options.withSuccessionPlans(count);
@@ -340,10 +345,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    *
    * <p>Use {@link #start} with this setting, because {@link #join} gives up after its timeout.
    *
-   * <p>With this setting, the node also waits for {@code pk cluster restore}. If the nodes log in
-   * with certificates or SASL, start one node before the restore, because that node sets the access
-   * lists. Then run the restore with a node's identity. A standalone node must have the name of the
-   * saved cluster.
+   * <p>{@code pk cluster restore} ends the wait too. If the nodes log in with certificates or SASL,
+   * start one node before the restore, so that it sets the store's access lists. Then run the
+   * restore with a node's login. A standalone node must use the same cluster name as the backup.
    */
   public B awaitSetup(boolean wanted) {
     options = options.withJoining(new JoinOptions(wanted));
@@ -379,11 +383,17 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * at once if their version is higher. The default name is {@code default}, and the default
    * version is 1.
    *
-   * <p>Nodes with the same application and version may declare different services. They count as
-   * different releases only if they disagree about a service that both declare, about the members
-   * of a group, or about a cluster property, even one that only one of them sets. When a node with
-   * a higher version joins, the services that only the other nodes declare are removed, until those
-   * nodes have that version too.
+   * <p>Two nodes with the same application and version may declare different services. They count
+   * as different releases only if they disagree about:
+   *
+   * <ul>
+   *   <li>a service that both declare;
+   *   <li>the members of a group;
+   *   <li>a cluster property, even if only one node sets it.
+   * </ul>
+   *
+   * <p>When a node with a higher version joins, only that version's declarations count. A service
+   * that only older nodes declare is removed until those nodes have the new version too.
    */
   public B application(String name, long version) {
     options = options.withApplication(name, version);

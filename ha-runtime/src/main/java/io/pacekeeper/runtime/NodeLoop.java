@@ -123,9 +123,9 @@ public final class NodeLoop {
   }
 
   /**
-   * Like {@link #runOne()}, and also tells the controller of a pause of the JVM that the meter has
-   * detected. With a meter, the caller must read the clock every {@link
-   * PauseMeter#LOOK_EVERY_NANOS}.
+   * Like {@link #runOne()}, but also tells the controller if {@code pauses} has detected a pause of
+   * the JVM. A caller that passes a meter must give it a clock reading at least every {@link
+   * PauseMeter#LOOK_EVERY_NANOS}, even while the loop is idle.
    */
   boolean runOne(@Nullable PauseMeter pauses) {
     Effect.ToLayer request = requests.poll();

@@ -53,8 +53,8 @@ public record NodeSetup(
   }
 
   /**
-   * Sets the rule that decides whether the node refuses to start because a shell has dropped an
-   * environment variable. The rule gets the variable's name and value, and returns true to refuse.
+   * Sets the rule for environment variables that a parent shell has not passed on to this JVM. The
+   * rule gets such a variable's name and value. If it returns true, the node refuses to start.
    */
   public static void judgeLostVariablesBy(
       NodeBuilder<?> builder, BiPredicate<String, String> rule) {

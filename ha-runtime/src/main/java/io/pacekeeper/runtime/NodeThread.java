@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * wakes often enough that {@link PauseMeter} does not mistake the sleep for a pause of the JVM.
  *
  * <p>An exception in the loop is a bug, and the thread ends. If resources may be active, the thread
- * halts the JVM first, because nothing could stop them any more. The same thread then ends the
- * node's membership, because the JVM may be unable to start another thread.
+ * halts the JVM first, because nothing could stop them any more. The failed thread also ends the
+ * node's membership itself, because the JVM may be unable to start another thread for that.
  */
 final class NodeThread {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -26,8 +26,8 @@ final class PauseMeter {
   }
 
   /**
-   * Returns true if the JVM was not paused since the last reading. Allocates nothing. A pause is
-   * not consumed, so the next {@link #look} reports it.
+   * Returns true if the JVM was not paused since the last reading. Allocates nothing. If there was
+   * a pause, the meter stays unchanged, so that the next {@link #look} reports the pause.
    */
   boolean findsNone(long nanos) {
     if (hasLooked && nanos - lookedNanos > 2 * LOOK_EVERY_NANOS) {

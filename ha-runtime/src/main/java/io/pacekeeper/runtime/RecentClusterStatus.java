@@ -24,8 +24,9 @@ import org.slf4j.LoggerFactory;
  * the store hangs or the DC computes a long decision. The status is built on demand, on a separate
  * thread.
  *
- * <p>The DC and the candidates for its succession have all documents in memory. Other nodes read
- * them from the store, but so rarely that all members together do so at most once a second.
+ * <p>The DC, and the nodes next in line to become DC, have the store's documents in memory. Other
+ * nodes have to read the store. The larger the cluster, the less often each node does so, which
+ * keeps the total to at most one read per second.
  */
 final class RecentClusterStatus {
   private static final Logger LOG = LoggerFactory.getLogger(RecentClusterStatus.class);

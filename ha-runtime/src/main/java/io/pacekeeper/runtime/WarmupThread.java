@@ -14,10 +14,10 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the failover code in memory after a node has joined, so that the JVM has loaded and compiled
- * it before the first real failover. The thread simulates one round for every seven services or
- * shards. With hundreds of services, the warm-up and the JIT compilation cost up to 20 s of CPU
- * time, and fill the young generation of the heap.
+ * Simulates failovers in memory after a node has joined, so that the JVM has loaded and compiled
+ * that code before the first real failover. The number of repetitions grows with the cluster: one
+ * for every seven services or shards. With hundreds of services, the warm-up and the JIT
+ * compilation cost up to 20 s of CPU time, and fill the young generation of the heap.
  */
 final class WarmupThread {
   private static final BackgroundLog LOG = new BackgroundLog(WarmupThread.class);

@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Locates services for a program that is not a node. Thread-safe. From the first call on, one
- * thread watches the cluster. A second thread calls the listeners, so that they cannot delay the
- * answers, and a third logs a slow listener.
+ * thread watches the cluster. A second thread calls the listeners, so that a slow listener cannot
+ * delay the watching thread. A third thread logs slow listeners.
  *
- * <p>If the watching thread fails, as on a full heap, the answers are stale until it has recovered.
+ * <p>If the watching thread fails, as on a full heap, locations are stale until it has recovered.
  * If a thread cannot be started, {@link #start} or the first {@link #locate} or {@link
  * #addListener} throws. No later call starts the threads, so the application has to close the
  * client and connect again.

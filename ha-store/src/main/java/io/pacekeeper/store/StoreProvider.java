@@ -44,7 +44,7 @@ public interface StoreProvider {
   /**
    * Checks, without connecting, whether a transaction fits within the store's size limit.
    *
-   * @param fields the fields of the transaction's documents that this version does not know
+   * @param fields the fields that a newer Pacekeeper has added to the transaction's documents
    * @param users how many users have a role in the cluster
    * @throws IllegalArgumentException if the transaction is too large; the message gives the remedy
    */

@@ -109,7 +109,8 @@ public final class ScriptedFencingDevice implements FencingDevice {
   }
 
   /**
-   * Returns whether a node's host is off. After a reboot, which is the default action, it is on.
+   * Returns whether a node's host is off. The default fencing action is a reboot, which leaves the
+   * host on.
    */
   public boolean isOff(String node) {
     return locked(() -> off.contains(node));

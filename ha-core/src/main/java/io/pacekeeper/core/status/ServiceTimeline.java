@@ -26,24 +26,27 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timeline of each resource: where it ran, and when it ran nowhere. The timeline is built from
- * the nodes' activation logs. It does not use the DC's orders, because orders may be dropped, and
- * nodes also stop resources without an order.
+ * Shows where and when each resource ran, and when it ran nowhere. The source is each node's log of
+ * its activations. The DC's orders to start and stop would be unreliable, because an order may be
+ * dropped, and nodes also stop resources without an order.
  *
- * <p>A span lasts from the end of a start until the stop began or a failure was noticed. Promotions
- * are not shown. The timeline reaches as far back as the history. It has no span for a time in
- * which a node could have run the resource without a record, so it leaves out:
+ * <p>An activation's {@link Span} begins when the start has finished, and ends when the stop begins
+ * or a failure is noticed. Promotions are not shown. The timeline reaches as far back as the
+ * cluster's history.
+ *
+ * <p>If it is unknown whether a resource ran, the timeline shows neither an activation nor an
+ * outage. That is the case:
  *
  * <ul>
- *   <li>a lost node's resources, from its last renewal of the lease until it is fenced;
- *   <li>the resources of a lost node's agents, until the host is fenced, they start elsewhere, or
- *       the node is back;
- *   <li>a resource whose stop has failed, until it is stopped;
- *   <li>a resource's outages before a probe found it running;
- *   <li>the activations on a node that was deleted before a DC saw it go, and all outages until
- *       there is a DC again;
- *   <li>all but a node's last 100 activations, and all outages before these. Activations of shards
- *       push only those of other shards out of the log.
+ *   <li>between a lost node's last renewal of its lease and its fencing;
+ *   <li>for the external agents of a lost node, until its host is fenced, the resource starts
+ *       elsewhere, or the node is back;
+ *   <li>after a failed stop, until the resource has stopped;
+ *   <li>before a node's initial check (probe) found the resource already running;
+ *   <li>if a node was deleted before a DC saw it leave. Its activations are lost, and no outage is
+ *       shown until there is a DC again;
+ *   <li>before the oldest entry of a full log. A node's log holds its last 100 activations, and up
+ *       to 50 older ones that the activations of shards have pushed out.
  * </ul>
  */
 public final class ServiceTimeline {
@@ -70,7 +73,7 @@ public final class ServiceTimeline {
   /** From when on the runs of all nodes are known. */
   private Instant complete = Instant.EPOCH;
 
-  /** The time from which all activations of shards are known. The logs keep fewer of those. */
+  /** Activations of shards are fully known only from this time on. The logs drop them first. */
   private Instant shardsComplete = Instant.EPOCH;
 
   /** Reads the documents of a cluster. */

@@ -32,15 +32,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns of a promotable resource that could not fail over, because all its replicas have a negative
- * promotion score. Without this warning, a database with broken replication would look healthy
- * until its primary fails.
+ * Warns of a primary that could not fail over, because all its replicas have a negative promotion
+ * score. Without this warning, a database with broken replication would look healthy until its
+ * primary fails.
  *
- * <p>Negative scores are normal just after a start or promotion, so the warning waits for a while
- * after the last one. A missing score does not count as negative, because the agent {@code mariadb}
- * sets none while there is a primary. With {@code rep_mode=async} and three hosts, the agent {@code
- * pgsql} gives every replica {@code -INFINITY}, so its attribute {@code ID-data-status} counts
- * instead.
+ * <p>Negative scores are normal just after a start or promotion, so the warning is delayed then.
+ *
+ * <p>Two external agents need special treatment:
+ *
+ * <ul>
+ *   <li>{@code mariadb} sets no scores while there is a primary. So a missing score does not count
+ *       as negative.
+ *   <li>{@code pgsql} gives even healthy replicas {@code -INFINITY} if it has {@code
+ *       rep_mode=async} and three hosts. So its node attribute {@code ID-data-status} is checked
+ *       instead.
+ * </ul>
  */
 final class StandbyWarnings {
   /** How long a standby may take to catch up, besides the two monitors that then rate it. */

@@ -146,8 +146,9 @@ record StatusAssembly(
   }
 
   /**
-   * Returns the requests that stop resources which are no longer declared. Returns none if the
-   * configuration is unreadable or missing, because every resource would then look undeclared.
+   * Returns the stop requests for resources that the application no longer declares. Returns none
+   * if the configuration is unreadable or missing, because every resource would then look
+   * undeclared.
    */
   private SortedMap<String, List<ClusterStatus.Claim>> droppedClaims() {
     SortedMap<String, List<ClusterStatus.Claim>> dropped = new TreeMap<>();

@@ -14,12 +14,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the current time of a store that reports only when each lease was last written. The
- * reader's own clock is used if it shows the newest lease as fresh. Otherwise either the clocks
- * differ or no node is renewing, and the reader waits for one renewal interval to find out which.
+ * Estimates the store's current time, for a store that reports only when each lease was last
+ * renewed. If the newest lease looks fresh by the local clock, the local clock is used. Otherwise
+ * there are two explanations: the clocks differ, or no node is renewing its lease. To tell them
+ * apart, the caller keeps reading for about one renewal interval.
  *
- * <p>If the reader's clock is behind by exactly the length of an outage, the reader does not notice
- * that outage.
+ * <p>If no node has renewed for a minute, and the local clock is a minute behind, the leases look
+ * fresh. Such an outage goes unnoticed.
  */
 public final class StoreClock {
   /** How long a reader pauses before it reads again. */

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Describes the planned and the postponed actions of a live cluster for {@link SimulationText}.
- * These differ from the actions in the policy engine's graph, because the scheduler adds, drops and
- * delays some. A {@code Fence} line means that the cluster waits until that node is fenced.
+ * Lists a live cluster's planned and postponed actions, as lines for {@link SimulationText}. The
+ * policy engine's own list would be inaccurate, because the scheduler afterwards adds, drops and
+ * delays actions. A {@code Fence} line means that the cluster waits until that node is fenced.
  */
 final class SummaryLines {
   /** The details that the verb already implies. */

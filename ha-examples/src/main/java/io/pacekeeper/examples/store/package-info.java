@@ -4,9 +4,9 @@
  *
  * <p>To build your own copy, add {@code ha-zookeeper}, {@code ha-micrometer} and {@code
  * micrometer-registry-prometheus}, and AssertJ for the tests. Each node serves its data at {@code
- * /entries}. To make an instance fail, create the file {@code sick} in its folder. If you create
- * the first file {@code entries} while the nodes are running, run {@code pk resource restart
- * store}.
+ * /entries}. To make an instance fail, create the file {@code sick} in its folder. A new store
+ * needs an empty file named {@code entries} in one node's folder. If the nodes are already running
+ * when you create that file, run {@code pk resource restart store}.
  */
 @NullMarked
 package io.pacekeeper.examples.store;

@@ -33,8 +33,8 @@ public final class CronSchedule implements Schedule {
 
   /**
    * The placeholder for the next due time of a {@code @manual} job. The stored status needs a date,
-   * and every version of Pacekeeper can parse this one. After this date the schedule is yearly, so
-   * that there is always a next due time.
+   * and every version of Pacekeeper can parse this one. A schedule must always have a next due
+   * time, so the manual one repeats yearly after this date.
    */
   public static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 

@@ -421,8 +421,8 @@ public final class JobMachine {
   }
 
   /**
-   * Records that the application has called {@code dueTime()}. The flag is saved at once, so that
-   * it survives a crash of the current run.
+   * Records that the application has called {@code dueTime()}, which makes the job keep its failed
+   * due times open. This is saved at once, so that it survives a crash of the current run.
    */
   public void dueTimeWasRead() {
     if (rules.dependsOnReading()) {
@@ -477,8 +477,8 @@ public final class JobMachine {
   }
 
   /**
-   * Reports that the run that has just {@linkplain #ended ended} has committed part of its work. A
-   * retry would commit that part twice, so the due time runs again only on an administrator's
+   * Records that the run which has just {@linkplain #ended ended} committed only part of its work.
+   * A retry would commit that part twice, so the due time runs again only on an administrator's
    * request.
    */
   public void committedInPart() {
@@ -486,10 +486,11 @@ public final class JobMachine {
   }
 
   /**
-   * Resets the job's count of consecutive failures after an administrator's {@code pk resource
-   * cleanup}. If the command has {@code named} this job, the job also drops its open due times, and
-   * forgets that it has read a due time. A cleanup has this effect only while the job is active on
-   * a node.
+   * Resets the job's count of consecutive failures after {@code pk resource cleanup}. A job that is
+   * not active on any node misses the cleanup.
+   *
+   * @param named whether the command named this job. If so, the job also drops its open due times,
+   *     and forgets that the application has called {@code dueTime()}
    */
   public void cleanUp(boolean named, Instant wall, long nanos) {
     state = withOnTimeMark(JobRules.inMillis(wall), nanos);
@@ -628,9 +629,9 @@ public final class JobMachine {
   }
 
   /**
-   * Returns whether the run is still going on {@link #STOP_MARGIN} after its timeout. The margin is
-   * longer than the 5 s after which the node closes a hung database connection, so that such a run
-   * can fail normally and be retried instead of being abandoned.
+   * Returns whether the run has exceeded its timeout by {@link #STOP_MARGIN}. The node closes a
+   * hung database connection 5 s after the timeout. The margin is longer than that, so that a run
+   * with such a connection fails and is retried instead of being abandoned.
    */
   private boolean isOvertime(long nanos) {
     return isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos();

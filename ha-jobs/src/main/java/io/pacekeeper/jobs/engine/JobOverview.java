@@ -123,9 +123,9 @@ public record JobOverview(
    * Returns the number of failures since the job's last success, or 0 if an administrator has
    * acknowledged them with {@code pk resource cleanup} for this job.
    *
-   * <p>The cleanup is inferred from its effects: the count of consecutive failures is zero, and the
-   * failed due time is no longer open. A due time with a pending retry is not open anyway, so in
-   * that case a cleanup of all resources counts too.
+   * <p>The cleanup is inferred from its two effects: the count of consecutive failures is zero, and
+   * the failed due time is not open. A cleanup of all resources has only the first effect. It still
+   * counts while a retry is pending, because the due time is not open then.
    */
   public static long unacknowledgedFailures(JobStatus status, JobLedger ledger) {
     JobLedger.Entry last =
@@ -135,8 +135,8 @@ public record JobOverview(
         || !status.setbacks().inARow().equals(JobStatus.Count.ZERO)) {
       return status.failures();
     }
-    // A run that ended early does not add to the consecutive failures, so a count of zero proves no
-    // cleanup. Only a dropped due time does.
+    // A zero count of consecutive failures normally shows a cleanup. But a run that ended early
+    // never raised that count, so for such a run check that the cleanup has dropped its due time.
     Instant due = last.dueTime();
     boolean acknowledged =
         last.cause() != JobStatus.Cause.GAVE_UP

@@ -68,8 +68,8 @@ public record JobRules(
   private static final int MAX_DOUBLINGS = 4;
 
   /**
-   * The shortest period for which a job without {@code exactlyOnce} leaves missed due times open. A
-   * more frequent job skips them, because it misses some in every failover.
+   * A job that runs more often than this skips its missed due times instead of leaving them open,
+   * because it misses some in every failover. This limit does not apply with {@code exactlyOnce}.
    */
   private static final Duration MIN_OPEN_PERIOD = Duration.ofMinutes(5);
 

@@ -149,9 +149,9 @@ public record JobWarning(
   }
 
   /**
-   * Returns the part of the warning that tells an administrator what to check before running open
-   * due times, because their work may already be done. Earlier attempts need no check with {@code
-   * exactlyOnce}: a failed attempt has committed nothing, and an abandoned run cannot commit.
+   * Returns the advice on what to check before running open due times, whose work may already be
+   * done. With {@code exactlyOnce}, the advice does not mention earlier attempts, because a failed
+   * or abandoned attempt commits nothing.
    */
   private static String cautionForOpen(JobRules rules, JobLedger ledger) {
     String caution = "";

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The open due times of a job: past due times that lack a successful run, and that run only on an
- * administrator's request. Consecutive due times that are open for the same reason form one range,
- * which is split when one of them changes. For example, a request for 04:00 splits the missed range
- * from 03:00 to 05:00 into three.
+ * administrator's request. Consecutive due times that are open for the same reason form one range.
+ * For example, an hourly job has missed 03:00 to 05:00. A request to run 04:00 splits that range
+ * into three.
  *
  * <p>If there are too many ranges, the oldest become {@code unlisted}: only their count and their
  * first and last time are kept. They cannot be merged into one range, because that range would

@@ -11,25 +11,28 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a job from repeating runs whose record was lost when the store was restored or lost
- * commits. The missed due times up to the restore are withheld: they run only on an administrator's
- * request. For example, a backup from 02:30 is restored at 03:30. The run for 03:00 may have
- * happened although the store does not know of it, so the job withholds 03:00 and goes on with
- * 04:00.
+ * Keeps a job from repeating runs that the store has forgotten. The store forgets runs if it is
+ * restored from a backup or loses commits. This class calls both events a restore.
  *
- * <p>A job withholds only the missed due times that {@code catchUp} would have run, and skips the
- * others. A job that leaves missed due times open, as with {@code exactlyOnce}, withholds all of
- * them up to the restore. If a fixed delay has expired before the restore, the next delay counts
- * from the restore.
+ * <p>For example, a backup from 02:30 is restored at 03:30. The run for 03:00 may have happened,
+ * although the store has no record of it. So the job <em>withholds</em> 03:00, which then runs only
+ * on an administrator's request, and goes on with 04:00.
  *
- * <p>Due times are compared with the time of the restore, so this protection is reliable only if
- * the hosts' clocks differ by less than the store's downtime, plus 10 s if a running node noticed
- * the restore. A cron job that has no run in the backup withholds nothing, and begins at its next
- * due time without a warning.
+ * <ul>
+ *   <li>Most jobs withhold the due times that {@code catchUp} would have run, and skip older ones.
+ *   <li>A job that leaves missed due times open, as with {@code exactlyOnce}, withholds all due
+ *       times up to the restore.
+ *   <li>If a job's fixed delay expired before the restore, the next delay counts from the restore.
+ *   <li>A cron job that has no run in the backup withholds nothing, and begins at its next due time
+ *       without a warning.
+ * </ul>
  *
- * @param restoredAt when the store was last restored or lost commits, or null
- * @param apartAt when the store was last restored while the application's tables may have kept
- *     their newer data, or null
+ * <p>Due times are compared with the time of the restore, so the hosts' clocks must differ by less
+ * than the store's downtime. They may differ by 10 s more if a running node noticed the restore.
+ *
+ * @param restoredAt the time of the last restore, or null
+ * @param apartAt the time of the last restore that may have affected only the store and not the
+ *     application's tables, or null
  */
 record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   /**
@@ -40,9 +43,10 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   private static final Duration SKEW = Duration.ofMinutes(1);
 
   /**
-   * For this long after a restore, a job without a stored run withholds its first run, because the
-   * restore may have erased its record. A job that is first declared later counts as new. Without
-   * this limit, one restore would affect new jobs with long periods for years.
+   * A job without a stored run is either new, or has lost its record in a restore of the store. For
+   * this long after a restore, the job assumes a loss, and leaves its first run to an
+   * administrator. Without this limit, one restore would affect new jobs with long periods for
+   * years.
    */
   private static final Duration CONCERNS_NEW_JOBS = Duration.ofDays(1);
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The due times of a job. Equal schedules have the same {@code toString}.
  *
- * <p>An initial delay only determines the first due time, which is then stored. If the job waited
- * after each start, frequent deployments could keep it from ever running.
+ * <p>An initial delay applies only once: it determines the first due time, which is then stored. If
+ * the delay applied after each start, frequent deployments could keep it from ever running.
  */
 public sealed interface Schedule permits CronSchedule, Schedule.Rate, Schedule.Delay {
   /**

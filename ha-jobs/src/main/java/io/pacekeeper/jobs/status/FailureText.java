@@ -12,9 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The format of the checkpoint {@code job.failure}: the failure's message, followed by the fields
- * of {@link Setbacks} as tab-separated {@code name=value} pairs. The fields are stored here because
- * a job has no spare checkpoint key, and this is the only value that version 0.4 accepts as free
- * text. That version overwrites the text at its first run, so it leaves no stale counts behind.
+ * of {@link Setbacks} as tab-separated {@code name=value} pairs.
+ *
+ * <p>The fields share this checkpoint because a job has no spare key, and Pacekeeper 0.4 accepts
+ * free text only in this value. After a downgrade, 0.4 overwrites the whole text at its first run,
+ * so no stale fields remain.
  */
 final class FailureText {
   private FailureText() {}

@@ -52,7 +52,9 @@ public record JobStatus(
     THREW,
     /** It threw after its timeout. */
     TIMED_OUT,
-    /** The run ended early because the cluster asked it to: it threw, returned or was abandoned. */
+    /**
+     * The cluster asked the run to end early, and the run then threw, returned or was abandoned.
+     */
     GAVE_UP,
     /** Its end was never stored, because its JVM or its lease ended first. */
     CRASHED
@@ -114,7 +116,7 @@ public record JobStatus(
      * again.
      */
     RUNNING,
-    /** The job's method returned normally. A return because the job was stopping does not count. */
+    /** The job's method returned normally, and did not cut its work short for a stop of the job. */
     SUCCEEDED,
     /** It threw. */
     FAILED,

@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  * schedule. An administrator's request to run a range is stored in the same line, so that the
  * request survives a failover.
  *
- * <p>Version 0.6.0 throws on an unknown reason and drops unknown kinds of lines. So a {@code
- * MISSED} range is stored as {@code INTERRUPTED}, with the true reason in an extra field. A node of
- * that version keeps the open due times, but forgets the skipped and dropped ranges.
+ * <p>Each range also has the reason why it is open. Pacekeeper 0.6.0 would throw on the reason
+ * {@code MISSED}, so that reason is stored as {@code INTERRUPTED}, with the true reason in an
+ * additional field. A node of 0.6.0 also discards lines of unknown kinds, so it forgets which due
+ * times were skipped or dropped, but keeps the open ones.
  *
  * <p>See {@code docs/design/jobs.md#no-due-time-disappears}.
  */

@@ -23,33 +23,32 @@ import io.pacekeeper.core.policy.working.WorkingSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides, as Pacemaker does, where resources run and which actions that takes, from the state of
- * the cluster and the time alone.
+ * Decides where resources should run, and which actions are needed to get them there. It follows
+ * the rules of the cluster manager Pacemaker. The only inputs are the cluster's state and the time.
  *
  * <p>These differences from {@code crm_simulate} of Pacemaker 3.0.3 are known:
  *
  * <ul>
- *   <li>Pacemaker probes a promotable clone of a group as if the group were a resource, if no
- *       member can be promoted.
+ *   <li>If no member of a promotable group can be promoted, Pacemaker probes the group as if it
+ *       were a single resource.
  *   <li>Pacemaker can ignore an optional colocation of the promoted role of a group with {@code
  *       collocated=false}. This engine counts it.
  *   <li>If instances of a clone are unmanaged, the summary can list a notification's pseudo-action
  *       or a cancelled monitor at another place. The graph is the same.
  *   <li>If capacity counts, Pacemaker can print more scores of -INFINITY for an instance of a
  *       promotable group that has a stopped member.
- *   <li>A promotion score can differ, for unknown reasons and with the same actions. For an
- *       inactive instance of a promotable group in maintenance, Pacemaker can print -INFINITY
- *       instead of INFINITY (random cluster 676). An instance that is colocated with a cloned group
- *       by a node attribute has the score 221 in Pacemaker and 121 in this engine (random cluster
- *       892).
- *   <li>In a rule, a time without a date means the day of the decision. Pacemaker takes the day on
- *       which it runs.
+ *   <li>In two randomly generated test clusters, a promotion score differs for unknown reasons, but
+ *       the actions are the same. In number 676, an inactive instance of a promotable group in
+ *       maintenance has -INFINITY in Pacemaker and INFINITY here. In number 892, an instance that
+ *       is colocated with a cloned group by a node attribute has 221 in Pacemaker and 121 here.
+ *   <li>In a rule, a time without a date means the day of the decision. Pacemaker uses today's
+ *       date.
  *   <li>A recurring operation called {@code delete}, and a history entry without {@code id}, are
  *       handled differently.
- *   <li>A resource that a node's history lists twice is shown once.
+ *   <li>If a node's history lists a resource twice, this engine shows it once.
  *   <li>Pacemaker follows every chain of colocations, although their number can double with each
  *       resource. This engine follows 100,000 chains, and after that counts only direct dependents.
- *   <li>Messages about changed fence devices during unfencing are not printed.
+ *   <li>This engine prints no messages about changed fence devices during unfencing.
  * </ul>
  */
 public final class PolicyEngine {

@@ -16,8 +16,8 @@ final class MisplacedPasswords {
   private MisplacedPasswords() {}
 
   /**
-   * Returns the exception itself if its message has no such password, and otherwise a copy that has
-   * the password masked and no causes.
+   * Returns a copy of the exception without causes, and with any misplaced password masked. Returns
+   * the exception itself if its message contains no such password.
    */
   static SQLException hide(SQLException failure, Map<String, String> properties) {
     String message = String.valueOf(failure.getMessage());

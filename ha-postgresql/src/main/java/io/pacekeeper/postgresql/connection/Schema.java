@@ -18,8 +18,8 @@ public final class Schema {
   public static final int OLDEST_VERSION = 1;
 
   /**
-   * The migration scripts, in the order in which they apply. A minor one such as {@code V2_1} only
-   * replaces functions, and does not raise {@link #VERSION}.
+   * The migration scripts, in the order in which they apply. A script with a minor number, such as
+   * {@code V2_1}, only replaces functions, and does not raise {@link #VERSION}.
    */
   public static final List<String> MIGRATIONS =
       List.of("V1__pacekeeper.sql", "V2__pacekeeper.sql", "V2_1__pacekeeper.sql");

@@ -86,8 +86,9 @@ public final class SqlErrors {
   }
 
   /**
-   * Returns the message of the root cause if the driver's own message omits it, as with "could not
-   * be instantiated". The cause of other exceptions is never shown, because it may quote a secret.
+   * Returns the root cause's message, for appending to a vague message of the driver such as "could
+   * not be instantiated". Returns an empty string for an exception that is not the driver's own,
+   * because its cause may quote a secret.
    */
   private static String rootCause(SQLException e) {
     Throwable root = Throwables.getRootCause(e);

@@ -9,10 +9,10 @@ import io.pacekeeper.core.document.Transaction;
 import java.util.List;
 
 /**
- * Remembers the checkpoint documents that this client has written last. If the next write has the
- * same fencing token, and the document's version and creation number are unchanged, no other node
- * has taken the checkpoints over. The server can then skip the table that the application's
- * transactions lock.
+ * Lets a save of checkpoints bypass the table that the application's transactions lock. That is
+ * safe if no other node has taken the checkpoints over since this client's last save. So this class
+ * remembers three values from each save: the fencing token, the document's version, and the commit
+ * that created the document. If all three are unchanged, the server skips the table.
  *
  * <p>At most 5,000 documents are remembered, which is the most that a cluster can have.
  */

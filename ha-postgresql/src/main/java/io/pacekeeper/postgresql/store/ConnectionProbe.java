@@ -16,14 +16,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Regularly opens a new connection, to detect what an existing one hides: the server is shutting
- * down, the address now leads to another primary, or the client's login has changed. In those cases
- * the probe closes the client's connection, so that the client reconnects. If the new connection
- * fails for any other reason, the existing one is kept.
+ * Regularly opens a new connection, to detect changes that the client's existing connection would
+ * not notice: the server is shutting down, the address now leads to another primary, or the
+ * client's login has changed. In those cases the probe closes the client's connection, so that the
+ * client reconnects. If the new connection fails for any other reason, the existing one is kept.
  *
- * <p>A probe runs every 20 s, or once per lease if that is shorter. After PostgreSQL's smart
- * shutdown, services therefore stop within that time plus a lease. A probe detects nothing behind a
- * pooler, or if the address leads to no server.
+ * <p>A probe runs every 20 s, or once per lease if that is shorter. PostgreSQL's smart shutdown
+ * waits for all clients to disconnect, so with this probe the services stop within one interval
+ * plus a lease. A probe detects nothing behind a connection pooler, or if the address leads to no
+ * server.
  */
 final class ConnectionProbe {
   private static final BackgroundLog LOG = new BackgroundLog(ConnectionProbe.class);

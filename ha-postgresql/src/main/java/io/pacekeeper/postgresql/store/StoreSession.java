@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A client's session with the store, which survives the loss of a connection. Each method blocks,
- * and only one thread at a time may call them. After any error but a {@linkplain
- * SqlErrors#isRefusal refusal}, call {@link #attach} again, after which no earlier request can take
- * effect.
+ * and only one thread at a time may call them. If a method fails with anything but a {@linkplain
+ * SqlErrors#isRefusal refusal}, call {@link #attach} again. That call ensures that no earlier
+ * request can still take effect.
  *
  * <p>The {@link ConnectionProbe} runs on a separate thread, so that a slow login or credentials
  * provider cannot delay a renewal of the lease.

@@ -25,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresRoles {
   /**
-   * Selects each database group that a login belongs to, directly or indirectly, with the {@code
-   * REVOKE} statement for the direct membership that leads there. From PostgreSQL 16 on, the
-   * statement names the grantor, because {@code REVOKE} ends only one grantor's grant.
+   * Selects each database group that a login belongs to, directly or through other groups. Each row
+   * also has the {@code REVOKE} statement that removes the login from the first group on that path.
+   * From PostgreSQL 16 on, the statement names the grantor, because {@code REVOKE} ends only one
+   * grantor's grant.
    */
   private static final String MEMBERSHIPS =
       """
@@ -149,8 +150,9 @@ public final class PostgresRoles {
 
   /**
    * Throws if a login has the rights of the schema's owner, because such a login always has the
-   * role node. A member of the owner that would need {@code SET ROLE} is accepted if the schema is
-   * up to date, because it gets access only through a Pacekeeper role.
+   * Pacekeeper role {@code node}. A login that gets those rights only after {@code SET ROLE} is
+   * refused only if the schema lacks a migration, because older schemas treat that login as a node
+   * too.
    */
   private void requireNoOwner(String login) {
     if (holdsOnOwner(login, "usage")) {
@@ -167,7 +169,8 @@ public final class PostgresRoles {
   }
 
   /**
-   * Returns whether {@code pg_has_role} confirms this privilege of a login on the schema's owner.
+   * Returns whether a login has a privilege, such as {@code member}, on the database role that owns
+   * the schema.
    */
   private boolean holdsOnOwner(String login, String privilege) {
     String sql =

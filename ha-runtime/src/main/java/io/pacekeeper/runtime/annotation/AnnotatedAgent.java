@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Calls the annotated methods of an object. All activations of the resource share the object.
  *
  * <p>If a method returns a {@code CompletionStage}, its operation lasts until that stage completes.
- * The node stops waiting only for the stage of a monitor, which is safe because a monitor changes
+ * Only a monitor's stage is abandoned at its timeout, which is safe because a monitor changes
  * nothing.
  */
 final class AnnotatedAgent implements ResourceAgent {
@@ -27,8 +27,8 @@ final class AnnotatedAgent implements ResourceAgent {
   private volatile @Nullable Activation current;
 
   /**
-   * The stage that the last notification has returned. It may still be incomplete after the
-   * notification has timed out, because that timeout does not stop the service.
+   * The {@code CompletionStage} of the last notification, kept so that later operations can wait
+   * for it. A notification that times out does not stop the service, so its work may continue.
    */
   private volatile @Nullable MethodStage notifying;
 
@@ -49,8 +49,8 @@ final class AnnotatedAgent implements ResourceAgent {
     boolean outlasts = open != null && open.isOpen();
     end(methods.stop());
     if (open != null && outlasts) {
-      // The first stop has made the notification's work give up. Wait for that work, and stop again
-      // to close anything that it has opened in the meantime.
+      // A notification was still in progress, and the stop above should make it give up. Wait for
+      // it, and then stop again to close anything that it has opened in the meantime.
       open.awaitUninterruptibly();
       end(methods.stop());
     }
@@ -122,8 +122,8 @@ final class AnnotatedAgent implements ResourceAgent {
   }
 
   /**
-   * Waits for the stage of the previous notification, so that its work cannot finish late and undo
-   * a newer notification or a promotion.
+   * Waits for the {@code CompletionStage} of the previous notification, so that its work cannot
+   * finish late and undo a newer notification or a promotion.
    */
   private void awaitNotification() throws InterruptedException {
     MethodStage open = notifying;
@@ -132,7 +132,7 @@ final class AnnotatedAgent implements ResourceAgent {
     }
   }
 
-  /** Calls the start or promote method, and waits for its stage if it returns one. */
+  /** Calls the start or promote method, and waits for any {@code CompletionStage} it returns. */
   private void begin(
       AnnotatedMethod method, AnnotatedMethod end, Activation granted, @Nullable Object value)
       throws Exception {
@@ -142,8 +142,8 @@ final class AnnotatedAgent implements ResourceAgent {
     }
     if (!completesUninterrupted(stage, granted)) {
       new InterruptedStage(method, end, stage, granted).finish(() -> end(end));
-      // The interrupt has ended the activation, so the operation fails even if the stage has
-      // succeeded since.
+      // The interrupt has ended the activation, so the operation fails even if its CompletionStage
+      // has succeeded in the meantime.
       Throwable failure = stage.failure();
       throw (InterruptedException)
           new InterruptedException(
@@ -166,7 +166,7 @@ final class AnnotatedAgent implements ResourceAgent {
     }
   }
 
-  /** Calls the stop or demote method, and waits for its stage if it returns one. */
+  /** Calls the stop or demote method, and waits for any {@code CompletionStage} it returns. */
   private void end(AnnotatedMethod method) throws Exception {
     MethodStage stage = stageOf(method, invoke(method, current, null));
     if (stage != null) {

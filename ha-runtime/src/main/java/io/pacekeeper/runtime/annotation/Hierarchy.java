@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the annotated methods of a class and its supertypes. Supertypes have the same order of
- * precedence as for annotations on the class.
+ * Finds the annotated methods of a class and its supertypes. It searches the supertypes in the same
+ * order as {@link ClassAnnotations} does.
  */
 final class Hierarchy extends ClassAnnotations {
   private Hierarchy(Class<?> type) {

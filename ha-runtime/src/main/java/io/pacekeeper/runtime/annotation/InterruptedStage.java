@@ -19,10 +19,11 @@ import java.time.Duration;
  * method early. That call closes the client, which fails the stage. The regular stop follows, and
  * closes anything that the start has opened in the meantime.
  *
- * <p>A start that is merely slow can finish within the 10 s, so that the stop method is called only
- * once. The wait is at most half of the stop timeout that any interrupted start gets. It is part of
- * the start operation: as part of the stop, it could halt the JVM at the stop's timeout although
- * the start was still within its own.
+ * <p>The 10 s let a start that is merely slow finish, so that the stop method is called only once.
+ * The wait is shorter if it would use more than half of the time that is left for stopping.
+ *
+ * <p>All this happens within the start operation. If it were part of the stop, the stop's timeout
+ * could halt the JVM although the start had not yet used up its own timeout.
  *
  * <p>See {@code docs/design/services.md#asynchronous-methods}.
  */
@@ -34,7 +35,7 @@ final class InterruptedStage {
   private final MethodStage stage;
   private final Activation activation;
 
-  /** Calls the stop or demote method, and waits for the stage that this method returns. */
+  /** Calls the stop or demote method, and waits for any {@code CompletionStage} it returns. */
   @FunctionalInterface
   interface EarlyCall {
     void run() throws Exception;
@@ -43,8 +44,8 @@ final class InterruptedStage {
   /**
    * Creates the handler for one interrupted start or promotion.
    *
-   * @param begin the method that has returned the stage
-   * @param end the stop or demotion that belongs to that method
+   * @param begin the start or promote method, which has returned {@code stage}
+   * @param end the matching stop or demote method
    * @param activation the activation that was passed to {@code begin}
    */
   InterruptedStage(
@@ -84,7 +85,7 @@ final class InterruptedStage {
       try {
         stage.await(Duration.ofNanos(left));
       } catch (InterruptedException again) {
-        // Keep waiting. The interrupted method has left the thread's interrupt flag set.
+        // Keep waiting. The flag may still be set from the interrupt of the start or promotion.
       }
     }
   }

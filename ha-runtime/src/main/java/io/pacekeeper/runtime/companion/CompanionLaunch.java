@@ -58,8 +58,9 @@ public record CompanionLaunch(
   }
 
   /**
-   * Returns a copy that tells the companion the length of the lease. When the companion kills the
-   * JVM, its message then mentions any CPU throttling during the last lease.
+   * Returns a copy that tells the companion the length of the lease. If the companion kills the
+   * JVM, it can then report whether the CPU was throttled during that length of time before the
+   * kill.
    */
   public CompanionLaunch withLease(Duration lease) {
     SortedMap<String, String> more = new TreeMap<>(settings);

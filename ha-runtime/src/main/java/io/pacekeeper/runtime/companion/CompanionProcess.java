@@ -422,9 +422,9 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   /**
-   * Sends the companion the settings that can change, such as a password, if they have changed.
-   * Restarting it instead would leave the JVM unguarded at each new password. Call this method only
-   * when the companion has answered all messages, so that the pipe has room.
+   * Sends the companion any new values of settings such as a password. Restarting the companion
+   * instead would leave the JVM unguarded at each new password. Call this method only when the
+   * companion has answered all messages, so that the write cannot block on a full pipe.
    */
   private void sendChangedSettings(ChildProcess current) throws IOException {
     Map<String, String> changed = launch.changing().get();

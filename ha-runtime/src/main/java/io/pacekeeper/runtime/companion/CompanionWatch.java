@@ -277,8 +277,8 @@ public final class CompanionWatch {
   }
 
   /**
-   * Appends the CPU throttling, if any, to the companion's own reason for a kill. A reason that the
-   * JVM has sent already mentions the throttling.
+   * Appends a note on CPU throttling, if there was any, to the reason for a kill. Not needed for a
+   * kill that the JVM has requested, because the JVM's reason already has that note.
    */
   private String withThrottling(String why) {
     String limit = throttling.get();

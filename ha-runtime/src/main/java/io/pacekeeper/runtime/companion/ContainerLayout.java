@@ -18,11 +18,15 @@ import java.util.stream.Stream;
  * This class knows only the usual shells and init programs, and assumes that any other parent
  * outlives the JVM.
  *
- * <p>The guess can be wrong in both directions. If another program starts the JVM, or if the JVM's
- * parent is process 1 and has further children, the node shows as guarded, although its container
- * may end with the JVM. A script that restarts the JVM in a loop is mistaken for a shell that
- * exits, so the node shows as not guarded, although a crash is reported. Such a script can put
- * {@code bash pk-guard} before {@code java} to correct the status.
+ * <p>The guess can be wrong in both directions:
+ *
+ * <ul>
+ *   <li>The node shows as guarded if the JVM's parent is an unknown program, or is process 1 with
+ *       further children. The container may end with the JVM all the same.
+ *   <li>The node shows as not guarded if a script restarts the JVM in a loop, although the
+ *       companion would report a crash. Such a script can put {@code bash pk-guard} before {@code
+ *       java} to correct the status.
+ * </ul>
  *
  * <p>See {@code docs/design/companion.md#containers}.
  */

@@ -78,7 +78,7 @@ final class JarCopies implements AutoCloseable {
 
   private @Nullable Path folder;
 
-  /** Whether all jars have been copied once, so that a later companion can use the open copies. */
+  /** Whether all jars were ever copied. If so, the open copies are kept for later companions. */
   private boolean complete;
 
   /**

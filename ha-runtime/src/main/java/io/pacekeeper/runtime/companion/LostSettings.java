@@ -27,8 +27,8 @@ public final class LostSettings {
               + "|cloud[._-]config[._-](uri|name|profile|label))([._\\[-].*)?");
 
   /**
-   * Matches properties that contain the key of a map. They cannot be written as upper-case
-   * environment variables, because the key would lose its case and its hyphens.
+   * Matches properties whose name includes a map key, such as an attribute's name. They cannot be
+   * written as upper-case environment variables, because the key would lose its case and hyphens.
    */
   private static final Pattern OF_A_MAP =
       Pattern.compile(
@@ -91,7 +91,7 @@ public final class LostSettings {
   }
 
   /**
-   * Returns a way to pass a property that survives every shell: the upper-case variable that Spring
+   * Returns a spelling of a property that no shell drops: the upper-case variable that Spring
    * reads, or a command-line argument if there is no such variable.
    */
   private static String forShells(String name) {

@@ -74,7 +74,7 @@ public final class LostVariables {
     return lost;
   }
 
-  /** Returns the process ids of this JVM's ancestors, nearest first, as long as they are shells. */
+  /** Returns the process ids of this JVM's parent, grandparent and so on, while they are shells. */
   private static List<String> waitingShells(Path proc) {
     List<String> shells = new ArrayList<>();
     try {

@@ -19,8 +19,8 @@ final class RunningCuts {
   private final List<FencingCall> cuts = new ArrayList<>();
 
   /**
-   * Runs a call of the device. An {@code on} first waits for the calls that switch the same host
-   * off, or until its timeout interrupts it.
+   * Runs a call of the fencing device. An {@code on} first waits until all calls that switch the
+   * same host off have returned. The timeout of the {@code on} interrupts that wait.
    */
   FencingResult inTurn(FencingCall call, DeviceCalls.Body body) throws Exception {
     // Lock interruptibly: an "off" that has already timed out must not begin, because a later "on"

@@ -17,7 +17,7 @@ public final class TextFile {
   private TextFile() {}
 
   /**
-   * Returns a text, such as a password, without the byte order mark that some editors write.
+   * Returns the file's text, without the byte order mark that some editors write.
    *
    * @throws IOException if the file is unreadable, too large or not in UTF-8; the message never
    *     quotes the content
@@ -29,8 +29,8 @@ public final class TextFile {
     } catch (CharacterCodingException e) {
       throw new IOException(NOT_UTF_8, e);
     }
-    // Detect UTF-16 without a byte order mark. It can be valid UTF-8, but then contains control
-    // characters such as NUL.
+    // Refuse UTF-16 that has no byte order mark. Such a file can decode as valid UTF-8, but the
+    // result contains control characters such as NUL.
     if (text.chars().anyMatch(sign -> sign < '\t')) {
       throw new IOException(NOT_UTF_8);
     }

@@ -49,13 +49,15 @@ final class FailedWork extends Handler implements AutoCloseable {
   }
 
   /**
-   * Returns the exception that made the stop fail, or null if only the service's work has thrown.
+   * Returns the exception that made the stop fail. Returns null if the stop succeeded, and {@code
+   * failure} came from the service's work, such as {@code run()}.
    */
   @Nullable Throwable ofTheStop(Throwable failure) {
     if (!isOfWork(failure) || !logs.stream().allMatch(FailedWork::reachesHandlers)) {
       return failure;
     }
-    // Skip the suppressed exceptions of the work itself, as from try-with-resources.
+    // Look for an exception of shutDown() among the suppressed ones. Skip those that the work
+    // itself has added, for example through try-with-resources.
     return Stream.of(failure.getSuppressed())
         .filter(one -> !isOfWork(one))
         .findFirst()
@@ -71,8 +73,9 @@ final class FailedWork extends Handler implements AutoCloseable {
   }
 
   /**
-   * Returns whether an exception comes from the service's work. The innermost method that Guava has
-   * called decides, because the work can itself call the stop.
+   * Returns whether an exception comes from the service's work, such as {@code run()}, and not from
+   * its stop. The work can itself call the stop, so the stack trace may show both. The innermost
+   * method that Guava has called therefore decides.
    */
   private static boolean isOfWork(Throwable thrown) {
     StackTraceElement[] frames = thrown.getStackTrace();

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If {@code stopAsync()} cancels the start of your {@code AbstractService}, call {@code
  *       notifyStopped()}, not {@code notifyFailed()}.
  *   <li>If {@code startUp()}, {@code run()} or {@code runOneIteration()} rethrows an exception from
- *       another thread, wrap it in a new one. The node recognizes exceptions of these methods by
- *       their stack trace, and they do not fail the stop.
+ *       another thread, wrap it in a new one. The node knows that an exception is not from the stop
+ *       only if one of these methods is in its stack trace.
  * </ul>
  *
  * <p>If your {@code AbstractService} polls {@code state()} to abandon a start, override {@code

@@ -36,7 +36,8 @@ record CpuLimit(Path folder) {
       for (String mount : lines(root.resolve("proc/self/mountinfo"))) {
         List<String> fields = List.of(mount.split(" ", -1));
         Path own = ownGroup(groups, fields.subList(fields.indexOf("-") + 1, fields.size()));
-        // In a container, the mount may show only a subtree of the cgroup hierarchy.
+        // In a container, the mount may show only a subtree of the cgroups. The field at index 3 is
+        // the root of that subtree, and the next field is the mount point.
         if (own != null && own.startsWith(fields.get(3))) {
           Path top = root.resolve(fields.get(4).substring(1));
           Path folder = top.resolve(Path.of(fields.get(3)).relativize(own));

@@ -12,10 +12,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
 /**
- * Detects whether a CPU limit has throttled this process during the last lease, for the message of
- * a halt or a kill. A background thread compares the kernel's counters with those of one lease ago,
- * and prepares the text, so that a halt needs to read no file and allocate no memory. This takes a
- * separate thread, because neither the watchdog thread nor the node's loop may block on a file.
+ * Detects whether a CPU limit has throttled this process recently, so that the message of a halt or
+ * a kill can say so. "Recently" means within the length of one lease.
+ *
+ * <p>A background thread samples the kernel's counters and prepares the text, so that a halt needs
+ * to read no file and allocate no memory. The watchdog thread and the node's loop cannot take the
+ * samples, because they must not block on a file.
  *
  * <p>The thread is started only if the process has a CPU limit at startup.
  */
@@ -50,8 +52,8 @@ public final class CpuThrottling implements AutoCloseable {
   }
 
   /**
-   * Stops the sampling once {@code halts} returns true. On a full heap, each sample would trigger
-   * another garbage collection, and delay the halt.
+   * Stops the sampling once {@code halts} reports that the JVM is being halted. On a full heap,
+   * each sample would trigger another garbage collection, and delay the halt.
    */
   public void endWhen(BooleanSupplier halts) {
     this.halts = halts;
@@ -94,8 +96,8 @@ public final class CpuThrottling implements AutoCloseable {
         now.readings().put(limit, reading);
       }
     }
-    // Keep one sample that is older than the lease, because this thread may itself have been
-    // throttled and have few newer ones.
+    // Compare with the newest sample that is at least one lease old. The younger samples may cover
+    // too little time, because this thread may have been throttled too.
     Look first = looks.isEmpty() ? now : looks.removeFirst();
     while (!looks.isEmpty() && nanos - looks.getFirst().nanos() >= leaseNanos) {
       first = looks.removeFirst();

@@ -11,29 +11,27 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Ends this JVM promptly, so that its services are gone before its lease expires and another node
- * starts them. {@link Runtime#halt} alone is too slow: before stopping the application's threads,
- * the JVM writes class archives, and waits for native agents and for the garbage collector. So a
- * watchdog thread kills the process if the halt takes more than 350 ms. A JVM that would write an
- * archive, for example with {@code -XX:ArchiveClassesAtExit}, is ended by a native exit or a signal
- * instead.
+ * starts them. {@link Runtime#halt} alone can be too slow: before stopping the application's
+ * threads, the JVM writes class archives, and waits for native agents and for the garbage
+ * collector.
  *
- * <p>All other JVMs try {@code Runtime.halt} first, because scripts rely on its exit status, and a
- * native exit would make Java print its warning about native access in every application.
+ * <p>Normally this class calls {@code Runtime.halt}, because scripts rely on its exit status. A
+ * native {@code exit} would also make Java warn about native access in every application. If the
+ * halt takes more than 350 ms, a watchdog thread kills the process, which exits with 137.
  *
- * <p>A JVM that would write an archive ends as follows:
+ * <p>Two kinds of JVM need another way to end. A JVM that would write a class archive, as with
+ * {@code -XX:ArchiveClassesAtExit}, skips {@code Runtime.halt}. A JVM that is process 1 or runs
+ * outside Linux cannot kill itself after a slow halt. Both kinds end as follows:
  *
  * <ul>
- *   <li>Java 25 exits with 79. It warns of native access unless it has {@code
+ *   <li>Java 25 makes a native exit with status 79. It warns of native access unless it has {@code
  *       --enable-native-access=ALL-UNNAMED}. If that access is denied, it ends like Java 17.
- *   <li>Java 17 on Linux exits with 137.
- *   <li>Java 17 as process 1 of a container exits with 135. That needs a writable {@code
- *       java.io.tmpdir} and the module {@code jdk.unsupported}.
- *   <li>Any other JVM exits with 79, but only after writing the archive, so a service can run
- *       twice.
+ *   <li>Java 17 on Linux sends itself SIGKILL, and exits with 137.
+ *   <li>Java 17 as process 1 of a container causes a SIGBUS, and exits with 135. That needs a
+ *       writable {@code java.io.tmpdir} and the module {@code jdk.unsupported}.
+ *   <li>Any other JVM exits with 79, but only when {@code Runtime.halt} has finished, so a service
+ *       can run twice.
  * </ul>
- *
- * <p>If {@code Runtime.halt} takes too long, the kill ends the JVM with 137. Process 1 and JVMs
- * outside Linux cannot kill themselves that way, and end as in the list above.
  *
  * <p>See {@code docs/design/companion.md#halting-in-time}.
  */

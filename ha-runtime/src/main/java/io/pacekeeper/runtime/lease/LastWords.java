@@ -20,9 +20,8 @@ import org.jspecify.annotations.Nullable;
  * briefly.
  *
  * <p>Reporting the cause allocates no memory. Even a string literal allocates when it is first
- * used, so the texts are prepared in advance. If memory is short, only the cause is reported,
- * because an allocation would trigger a full garbage collection, which also stops the halting
- * thread.
+ * used, so the texts are prepared in advance. Further details do need memory, so they are left out
+ * if memory is short. A full garbage collection would pause the halting thread too.
  *
  * <p>The report also names the line of code that was still running, unless the JVM was paused or
  * its heap is full. If the JVM has no time to print the cause, the companion prints it.

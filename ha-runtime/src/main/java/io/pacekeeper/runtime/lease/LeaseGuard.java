@@ -132,7 +132,8 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   }
 
   /**
-   * Adds CPU throttling, if any, to the message of a halt after the lease expired.
+   * Sets the source of the note on CPU throttling, which is added to the message of a halt at the
+   * end of the lease.
    *
    * @param finding describes the throttling, or returns an empty string; must neither block nor
    *     allocate
@@ -143,8 +144,8 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   }
 
   /**
-   * Returns the text about CPU throttling if the lease is ending, and otherwise an empty string,
-   * because an earlier halt has a different cause.
+   * Returns the note on CPU throttling for the message of a halt. Returns an empty string unless
+   * the lease is ending, because throttling does not explain other halts.
    */
   private String throttled() {
     Effect.Guard current = deadlines;

@@ -8,8 +8,9 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * A future that completes only after all resources of a node have stopped, such as the result of
- * {@code leave()}. It registers each thread that blocks on it. A stop normally waits for the tasks
- * of the service's timer, and would deadlock with a task that waits for this future.
+ * {@code leave()}. A service's stop normally waits for the service's timer tasks. If such a task
+ * blocked on this future, the two would deadlock. So this future registers each thread that blocks
+ * on it, and stops do not wait for those threads.
  */
 final class AfterStops<T> extends CompletableFuture<T> {
   private final RunningOperations operations;
@@ -33,7 +34,8 @@ final class AfterStops<T> extends CompletableFuture<T> {
   }
 
   /**
-   * Makes dependent stages register their waiting threads too, because they complete even later.
+   * Makes derived futures, as from {@code thenApply}, register their waiting threads too, because
+   * they also complete only after the stops.
    */
   @Override
   public <U> CompletableFuture<U> newIncompleteFuture() {

@@ -39,8 +39,9 @@ final class FailureTraces {
   }
 
   /**
-   * Warns that an operation stopped waiting for a future whose work may continue. Every such call
-   * is logged, because each can leave another instance of the service running.
+   * Warns that an operation stopped waiting for a future whose work may continue. Unlike other
+   * repeated failures, this one is a warning every time, because each occurrence can leave another
+   * instance of the service running.
    */
   private void leftAFuture(OperationCall call, String place) {
     log.warn(

@@ -25,7 +25,8 @@ final class Frames {
   private Frames() {}
 
   /**
-   * Returns the code location of a thread, or the name of the method whose stage it is waiting for.
+   * Returns the code location of a thread. If the thread is waiting for the {@code CompletionStage}
+   * of an application's method, returns the name of that method.
    */
   static String describe(Thread thread) {
     String stage = MethodStage.awaitedBy(thread);
@@ -33,8 +34,8 @@ final class Frames {
   }
 
   /**
-   * Returns the code location that threw an exception. If the exception is the failure of a stage,
-   * returns the name of the method that returned the stage.
+   * Returns the code location that threw an exception. If the exception comes from the {@code
+   * CompletionStage} of an application's method, returns the name of that method.
    */
   static String describe(Throwable thrown) {
     String stage = MethodStage.failedWith(thrown);

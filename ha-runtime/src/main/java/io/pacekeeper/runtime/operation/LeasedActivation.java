@@ -237,11 +237,12 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   public Duration endEarly() {
     OperationCall call = grantingCall;
     Long end = call == null ? null : call.beginEarlyEnd();
-    // There is no deadline if the interrupt came from the application and not from the node.
+    // The node sets a deadline when it interrupts the call. If the application itself has
+    // interrupted the thread, there is none, so use the default timeout.
     stopEndsAtNanos =
         end != null ? end : timer.nanoTime() + OperationDefinition.DEFAULT_TIMEOUT.toNanos();
     revoke();
-    // Wait for at most half of the remaining time, so that the early stop gets the other half.
+    // Wait for the start for at most half of the remaining time. The stop method needs the rest.
     return Ordering.natural().min(PATIENCE, stopTimeLeft().orElseThrow().dividedBy(2));
   }
 

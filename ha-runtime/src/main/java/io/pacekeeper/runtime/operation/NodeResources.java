@@ -31,8 +31,8 @@ public final class NodeResources {
   private final Queue<Resource> turnedOff = new ConcurrentLinkedQueue<>();
   private volatile Answers<String> resolved = new Answers<>();
 
-  // Indexes that let a change avoid scanning all resources. Only the thread that makes the change
-  // uses them.
+  // Indexes, so that adding or removing a resource need not scan all resources. Only the thread
+  // that adds or removes uses them.
   private final Map<String, Long> positions = new HashMap<>();
   private final Map<String, Map<String, ResourceDefinition>> byGroup = new HashMap<>();
   private final Map<String, Map<String, ResourceDefinition>> jobsByService = new HashMap<>();

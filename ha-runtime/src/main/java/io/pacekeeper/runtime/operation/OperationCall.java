@@ -102,8 +102,8 @@ final class OperationCall {
   }
 
   /**
-   * Describes where the application's code is blocked: a code location, or the method whose stage
-   * the call is waiting for. Empty if the code is not running.
+   * Describes where the application's code is blocked: a code location, or the method whose {@code
+   * CompletionStage} this call is waiting for. Empty if the code is not running.
    */
   String place() {
     Thread task = awaitedTask;
@@ -138,9 +138,10 @@ final class OperationCall {
   }
 
   /**
-   * Blocks further interrupts of the thread, so that the timeout of a start does not interrupt the
-   * early call of the stop method. Returns the time by which the call should return, or null if the
-   * node has not interrupted the call.
+   * Prepares this interrupted start or promotion to call the stop or demote method on its own
+   * thread. Blocks further interrupts, so that the start's timeout cannot interrupt that method.
+   *
+   * @return the time by which this call should return, or null if the node has not interrupted it
    */
   @Nullable Long beginEarlyEnd() {
     lock.lock();
@@ -153,8 +154,9 @@ final class OperationCall {
   }
 
   /**
-   * Interrupts the application's code, or prevents the call if it has not begun. Only the deadline
-   * {@code byNanos} of the first interrupt is kept.
+   * Interrupts the application's code, or prevents the call if it has not begun.
+   *
+   * @param byNanos the time by which the call should return; ignored after the first interrupt
    */
   void interrupt(@Nullable Long byNanos) {
     lock.lock();

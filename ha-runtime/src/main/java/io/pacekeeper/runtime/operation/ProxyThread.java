@@ -19,8 +19,8 @@ public final class ProxyThread extends Thread {
   }
 
   /**
-   * Returns the proxy thread that is executing a call for the given thread, or else the given
-   * thread.
+   * Returns the proxy thread that is working for {@code operation}, or {@code operation} itself if
+   * there is none.
    */
   public static Thread actingFor(Thread operation) {
     for (Thread thread : BodyThreads.all()) {

@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * The listeners that are registered for one resource each. If {@code tenants:3} starts, that name
- * is queued for the listeners of {@code tenants}. The listener thread later looks up only the
- * queued names, so its work does not grow with the number of other resources or shards.
+ * Notifies the listeners that each watch a single resource. If the shard {@code tenants:3} starts,
+ * that name is queued for the listeners of {@code tenants}. The listener thread later looks up only
+ * the queued names, so its work does not grow with the number of other resources or shards.
  */
 final class ResourceListeners {
   private static final SafeLog LOG = new SafeLog(ActiveResources.class);
@@ -40,11 +40,12 @@ final class ResourceListeners {
     final Set<String> noted = new TreeSet<>();
 
     /**
-     * The names that the listener thread is processing. If it fails, they stay here for a retry.
+     * The changed resources or instances that the listener thread is now reporting. If the thread
+     * fails, they stay here for a retry.
      */
     final Set<String> taken = new TreeSet<>();
 
-    /** The state of each instance as last reported to the listener. Used only by its thread. */
+    /** Each instance's state as last reported to the listener. Only the listener thread uses it. */
     final Map<String, Rights> told = new HashMap<>();
 
     Registration(long number, String resource, ResourceListener listener) {
@@ -117,7 +118,7 @@ final class ResourceListeners {
     for (String name : registration.taken) {
       now.putAll(active.instances(name));
     }
-    // A queued resource name also covers all instances of that resource.
+    // If a whole resource was queued, check each of its active instances too.
     registration.taken.addAll(now.keySet());
     for (String name : registration.taken) {
       Rights before = registration.told.get(name);

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * thread locals.
  *
  * <p>A JVM starts threads one at a time, and waits until each has been scheduled. That would delay
- * jobs that are due together, so a run's thread can be started early, while the store is confirming
- * that run.
+ * jobs that are due together. A run first has to be recorded in the store anyway, so its thread can
+ * be started during that write.
  *
  * <p>Each waiting thread is woken directly, and finds its task without a lock. Threads that wait on
  * one monitor would wake each other in turn, which takes milliseconds each on a busy machine.

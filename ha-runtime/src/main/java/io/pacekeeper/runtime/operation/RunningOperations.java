@@ -19,8 +19,8 @@ public final class RunningOperations {
   private final Map<Thread, Call> calls = new ConcurrentHashMap<>();
 
   /**
-   * The application's threads that are blocked until operations of this node have ended. Each value
-   * tests, by resource and operation, whether the thread is waiting for that operation.
+   * The application's threads that are waiting for operations of this node to end. Each thread's
+   * predicate takes a resource and an operation, and returns whether the thread is waiting for it.
    */
   private final Map<Thread, BiPredicate<String, Operation>> waiters = new ConcurrentHashMap<>();
 
@@ -74,8 +74,9 @@ public final class RunningOperations {
   }
 
   /**
-   * Wraps a stage that completes only after all resources of this node have stopped, so that no
-   * stop waits for a thread that is blocked on the stage.
+   * Wraps a {@code CompletionStage} that completes only after all resources of this node have
+   * stopped. The wrapper registers each thread that blocks on it, so that no stop waits for such a
+   * thread and deadlocks.
    */
   public CompletionStage<Void> afterAllStops(CompletionStage<Void> stage) {
     return AfterStops.copyOf(stage, this);

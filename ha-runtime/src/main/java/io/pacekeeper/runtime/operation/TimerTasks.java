@@ -8,12 +8,13 @@ import java.util.List;
 
 /**
  * Ends the tasks of an activation's timer after a stop or demotion, so that they do not overlap the
- * service's next start on another node. A service cannot do that itself: the future of a cancelled
- * task is done while the task is still running, and that task can schedule another one.
+ * service's next start on another node. A service cannot wait for its tasks itself: a cancelled
+ * task's future reports that it is done even while the task is still running, and that task can
+ * schedule another one.
  *
- * <p>The wait is part of the stop or demotion, so the timeout of that operation applies.
- * Pacekeeper's own timer tasks for a job are not awaited, because cancelling an SQL statement can
- * hang for as long as the database does.
+ * <p>The wait for the tasks is part of the stop or demotion, so the timeout of that operation
+ * applies. Pacekeeper's own timer tasks for a job are not awaited, because cancelling an SQL
+ * statement can hang for as long as the database does.
  */
 final class TimerTasks {
   /** How often to check whether a task is itself waiting for the stop, which would deadlock. */

@@ -38,10 +38,11 @@ import org.jspecify.annotations.Nullable;
  * each packet, so that only authentic messages reach the node's loop. Separate threads resolve host
  * names, and a name that no longer resolves keeps its last address.
  *
- * <p>A packet is checked first for its size, version and link, then for its MAC, and last against
- * the rate limits of {@link RoundFilter}. The MAC comes before the limits, so that forged packets
- * cannot use up a peer's share. A packet that fails a check is neither answered nor logged. Answers
- * go to the peer's announced address, never to the source of a packet.
+ * <p>A packet is checked first for its size, its version and the id of its {@link PeerLink}, then
+ * for its MAC, and last against the rate limits of {@link RoundFilter}. The MAC comes before the
+ * limits, so that forged packets cannot use up a real peer's rate limit. A packet that fails a
+ * check is neither answered nor logged. Answers go to the peer's announced address, never to the
+ * source of a packet.
  *
  * <p>See {@code docs/design/peers.md#the-messages}.
  */

@@ -29,15 +29,14 @@ import org.jspecify.annotations.Nullable;
  * A backup of a cluster, in a form that does not depend on the kind of store.
  *
  * <p>A user with the observer role can take one. The checkpoints of two services may be from
- * different moments. A backup contains neither passwords nor the commands that a node has yet to
- * answer.
+ * different moments. A backup contains no passwords, and no pending commands to nodes.
  *
  * @param takenAt when the reading began
  * @param wasProtected whether the cluster had access roles. Roles belong to the store, and are not
  *     restored
  * @param users the role of each user; empty unless an admin took the backup
- * @param retirement the id of the retirement, if the cluster was retired for the whole time of the
- *     backup; otherwise null
+ * @param retirement identifies the {@code pk cluster retire} that kept all services stopped
+ *     throughout the backup; null if there was none
  */
 public record Backup(
     String cluster,

@@ -35,9 +35,9 @@ final class ConfigFormat {
   private static final String NEWER_RESOURCES = "resourcesOfFeatureSet5";
 
   /**
-   * The field for the jobs that are declared inside a service. They have their own field so that a
-   * DC of version 0.10.0 ignores them. That DC would move the service to the nodes that have a
-   * job's code, and promote a replica there even if it is behind.
+   * The JSON field for jobs that are declared inside a service. They are stored apart from other
+   * resources, so that a DC with Pacekeeper 0.10.0 ignores them. Otherwise that DC would move the
+   * service to the nodes that have the job's code, and promote a replica there even if it lags.
    */
   private static final String JOBS_OF_SERVICES = "jobsOfServices";
 

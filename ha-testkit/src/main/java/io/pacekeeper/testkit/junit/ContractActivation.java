@@ -61,8 +61,8 @@ final class ContractActivation implements Activation, BodyHost, StageHost {
   }
 
   /**
-   * Simulates a start that the node interrupts: sets the interrupt flag of the calling thread,
-   * which must then call the start.
+   * Simulates a start that the node interrupts, by setting the current thread's interrupt flag.
+   * Call the start on the same thread afterwards.
    */
   void interruptStart(Duration stopTimeout) {
     stopTimeoutAtInterrupt = stopTimeout;
@@ -75,7 +75,8 @@ final class ContractActivation implements Activation, BodyHost, StageHost {
   }
 
   /**
-   * Allows no wait before the early stop, so that even a quick start's stage is still incomplete.
+   * Returns zero, so that the stop method is called right after the interrupt. The test then covers
+   * a stop during the start, even for a service that starts quickly.
    */
   @Override
   public Duration endEarly() {

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 final class Dependencies {
   private final Set<String> declared = new HashSet<>();
 
-  /** Maps each id that a constraint refers to, to one resource that has such a constraint. */
+  /** The key is an id that a constraint names. The value is a resource with that constraint. */
   private final Map<String, String> named = new TreeMap<>();
 
   synchronized void add(ResourceDefinition resource) {

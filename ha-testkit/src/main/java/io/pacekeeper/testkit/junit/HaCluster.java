@@ -49,7 +49,7 @@ public @interface HaCluster {
   Store store() default Store.MEMORY;
 
   /**
-   * Returns the time at which the simulated clock begins, with an offset, such as {@code
+   * Returns the time at which the simulated clock begins. It needs a UTC offset, as in {@code
    * 2026-01-31T23:55:00Z}. If it is empty, the clock begins on 1 January 2026 at 00:00 UTC. Only an
    * in-memory cluster supports this setting.
    *

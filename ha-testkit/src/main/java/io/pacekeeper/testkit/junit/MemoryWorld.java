@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * An in-memory store, and a simulated clock that advances only while the test waits for something.
  * The nodes' controllers run on the test's thread.
  *
- * <p>Time cannot jump over idle periods, because a controller reveals only its earliest timer. That
- * is usually the next renewal of its lease, which hides later timers such as a health check.
+ * <p>The clock cannot jump straight to the next event of interest, such as a health check. A
+ * controller reveals only its earliest timer, and that is usually the next renewal of its lease.
  */
 final class MemoryWorld implements World {
   private static final Instant DEFAULT_START = Instant.parse("2026-01-01T00:00:00Z");
@@ -129,8 +129,9 @@ final class MemoryWorld implements World {
   }
 
   /**
-   * Creates a world that waits {@code stageTimeout} of real time for a method's stage. Pass zero if
-   * only simulated timers complete the stages.
+   * Creates a world that waits up to {@code stageTimeout}, in real time, for a {@code
+   * CompletionStage} that a service's method returns. Pass zero if only simulated timers complete
+   * such stages.
    */
   MemoryWorld(Duration waitTimeout, Duration stageTimeout) {
     this(waitTimeout, stageTimeout, DEFAULT_START);

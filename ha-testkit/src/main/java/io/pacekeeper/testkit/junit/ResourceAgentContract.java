@@ -51,8 +51,8 @@ public abstract class ResourceAgentContract {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   /**
-   * After stopping an interrupted start, the test watches for the service to become active for
-   * twice the duration of a normal start, plus this margin.
+   * An interrupted start must not make the service active after the stop. The test watches for that
+   * for twice as long as a normal start takes, plus this time.
    */
   private static final Duration LATE_WORK = Duration.ofMillis(100);
 
@@ -249,10 +249,11 @@ public abstract class ResourceAgentContract {
   }
 
   /**
-   * Returns a second agent for the same service object if the test wraps the result of {@link
-   * #agentOf}. Only {@link #newAgent} can create such a wrapper, but each call also creates a new
-   * service, and the test may observe only the newest one. So this method creates both wrappers
-   * first, and lets both use the second service.
+   * Returns a second agent for a service object that was already started and stopped, for a test
+   * whose {@link #newAgent} wraps the result of {@link #agentOf}. Only {@code newAgent} can create
+   * that wrapper, but each call also creates a new service object, and the test may observe only
+   * the newest one. So this method calls {@code newAgent} twice, and makes both agents use the
+   * second service object.
    */
   private Instance wrappedSuccessor() throws Exception {
     sharing = true;

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public class Feed {
   /** Stands for your library's client. */
   public interface Client {
-    /** Connects. Must give up within the start's timeout, and leave retries to the cluster. */
+    /** Connects. Must give up within the start's timeout, and must not retry: the cluster does. */
     CompletionStage<?> connect();
 
     CompletionStage<?> ping();

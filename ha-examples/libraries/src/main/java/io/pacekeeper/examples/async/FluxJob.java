@@ -34,7 +34,8 @@ public class FluxJob {
                 })
             .then()
             .toFuture();
-    // After an Error, Reactor may never complete the stage. The last order still gets its time.
+    // If a step throws an Error, Reactor may never complete the future. So when the run is
+    // cancelled, give the current order time to finish, and then cancel the future.
     run.onCancel(() -> run.activation().timer().schedule(perOrder, () -> done.cancel(true)));
     return done;
   }

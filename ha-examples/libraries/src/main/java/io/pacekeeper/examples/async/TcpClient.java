@@ -16,8 +16,8 @@ public final class TcpClient implements Feed.Client {
   private volatile boolean connected;
 
   public TcpClient(Vertx vertx, SocketAddress server) {
-    // Make one attempt of 3 s. Reconnect attempts would continue after close(), and the start's
-    // stage would never complete.
+    // Try to connect only once, for 3 s. Vert.x would keep reconnecting even after close(), so the
+    // future of connect() would never complete.
     var options = new NetClientOptions().setConnectTimeout(3_000).setReconnectAttempts(0);
     this.client = vertx.createNetClient(options);
     this.server = server;

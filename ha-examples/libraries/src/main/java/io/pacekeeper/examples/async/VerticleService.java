@@ -13,9 +13,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Deploys a verticle of Vert.x, on one node at a time. {@code undeploy} does not wait for {@code
- * executeBlocking}, so the verticle's stop must return the future of its work, as in {@link
- * Biller}.
+ * Deploys a Vert.x verticle on one node at a time. {@code undeploy} does not wait for work that was
+ * started with {@code executeBlocking}. So the verticle's own stop method must return the future of
+ * that work, as {@link Biller} does.
  */
 @HaResource("poller")
 public class VerticleService {

@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Passes the changes of a database to a sink, on one node at a time. Debezium's engine starts in
- * the background, and ends by itself if the sink throws or the database is lost. A change can come
- * twice. The settings must name a store for the offsets that all nodes can read.
+ * the background, and ends by itself if the sink throws or the database is lost. The sink may
+ * receive a change twice. The settings must name an offset storage that all nodes can read.
  *
  * <p>If the network silently drops packets, the engine notices that only when TCP times out.
  */
@@ -41,9 +41,9 @@ public class DebeziumChanges {
   private @Nullable Runnable closer;
 
   public DebeziumChanges(Properties settings, Consumer<ChangeEvent<String, String>> sink) {
-    // By default the engine retries a lost connection for ever. With these two settings, it ends
-    // after about half a minute. It never resets the count, so it also ends at the 25th short
-    // outage, and the node then restarts it.
+    // By default the engine retries a lost connection for ever. These two settings make it give up
+    // after 24 retries, or about half a minute. The engine never resets its count of retries, so 25
+    // short outages also end it. The node then restarts the service.
     this.settings.setProperty("errors.max.retries", "24");
     this.settings.setProperty("retriable.restart.connector.wait.ms", "2000");
     // Shorten two timeouts, whose defaults would keep the engine running after its stop.

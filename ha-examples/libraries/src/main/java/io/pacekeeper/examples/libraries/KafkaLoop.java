@@ -23,7 +23,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 public final class KafkaLoop {
   private static final Duration SECOND = Duration.ofSeconds(1);
 
-  /** How long the brokers may be silent before the service fails. It moves at its third failure. */
+  /** The service fails if the brokers are silent for this long. After three failures it moves. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final String servers;
@@ -73,11 +73,12 @@ public final class KafkaLoop {
     }
   }
 
-  /** Throws if the brokers are unreachable. {@code poll()} would just return no records. */
+  /** Throws if the brokers are unreachable, in which case {@code poll()} just returns nothing. */
   private void requireBrokers(KafkaConsumer<?, ?> consumer) {
-    // This call needs the group's coordinator.
+    // Check that the broker which coordinates the consumer group answers.
     consumer.committed(Set.of(new TopicPartition(topic, 0)), PATIENCE);
-    // Skip partitions without a leader. They are down for all nodes, and must not fail the others.
+    // Check that the partitions' leaders answer. Skip a partition without a leader: no other node
+    // could read it either, and failing would interrupt the healthy partitions.
     var led =
         consumer.partitionsFor(topic, PATIENCE).stream()
             .filter(partition -> partition.leader() != null)
@@ -95,7 +96,7 @@ public final class KafkaLoop {
     settings.put("enable.auto.commit", false);
     // With the same id on all nodes, a successor does not wait 45 s for a crashed consumer.
     settings.put("group.instance.id", group);
-    // With the protocol "consumer", the next node would have to wait despite that id.
+    // With the newer protocol "consumer", the successor would wait despite the shared instance id.
     settings.put("group.protocol", "classic");
     return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
   }

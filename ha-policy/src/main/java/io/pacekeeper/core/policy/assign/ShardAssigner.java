@@ -27,18 +27,18 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads shards evenly over the nodes by their number, which Pacemaker does not do. Scores only
- * decide where a shard may run, or has to run.
+ * Spreads shards so that each node gets about the same number, which Pacemaker does not do. Scores
+ * only forbid or force a node. The rules are:
  *
  * <ol>
  *   <li>A shard that is running, or is stopped for a restart, keeps its node.
  *   <li>Any other shard goes to the node with the fewest shards.
- *   <li>Up to the limit on moves, the fullest node gives a shard to a node that has at least two
- *       fewer.
+ *   <li>The fullest node gives a shard to a node that has at least two fewer. This repeats up to
+ *       the configured limit on moves.
  * </ol>
  *
- * <p>Each move makes the numbers more even, so the moves come to an end. No state is needed between
- * decisions: once a shard is stopping, the second rule finishes its move.
+ * <p>Each move makes the numbers more even, so the moves come to an end. A move need not be
+ * remembered between decisions: once the shard is stopping, rule 2 sends it to the emptiest node.
  *
  * <p>See {@code docs/design/shards.md#balancing-without-memory}.
  */

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Extends Pacemaker's rules for capacity to shards and to resources that stop slowly, and keeps a
- * service from needlessly displacing others.
+ * Shares the capacity of nodes between services and shards. Unlike Pacemaker, it also takes account
+ * of resources that stop slowly, and keeps a service from needlessly displacing others.
  *
  * <p>Shards fit almost anywhere, so they are placed last, and move aside for a service that fits
  * nowhere else. If a priority or colocation causes shards to be placed earlier, the capacity that

@@ -24,8 +24,9 @@ public interface Phrases {
   @Nullable Cause obstacle(WorkingNode node);
 
   /**
-   * Returns whether a reason may be wrong, because it depends on attributes that a node reports
-   * only while it is a member.
+   * Returns whether a reason for a node's score is uncertain. That is so if the reason depends on
+   * the attributes of a node that is offline, because a node reports them only while it is a
+   * member.
    */
   default boolean isGuess(Reason reason, WorkingPrimitive primitive, WorkingNode node) {
     return false;

@@ -20,13 +20,14 @@ public enum PacemakerMistake {
   INTERPRETED_NAMES,
 
   /**
-   * If an interleaved clone must not run beside another clone, each of its instances avoids only
-   * one instance of that clone. It may then run beside the other instances, and restart endlessly.
+   * Suppose that clone A is interleaved and must not run beside clone B. Pacemaker keeps each
+   * instance of A away from only one instance of B. It may then land beside another instance of B,
+   * and restart endlessly.
    */
   INTERLEAVED_APART,
   /**
-   * A resource that is placed early, because it has a priority or colocated dependents, takes the
-   * capacity of a running resource although another node has free capacity.
+   * Pacemaker places a resource early if it has a priority or colocated dependents. That resource
+   * can then push a running one off its node, although another node has free capacity.
    */
   NEEDLESS_DISPLACEMENT
 }

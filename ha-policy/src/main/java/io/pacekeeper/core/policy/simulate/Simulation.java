@@ -27,8 +27,8 @@ public record Simulation(PolicyDecision decision, String summary, boolean comple
    *
    * @param changes the changes to apply before deciding; the printed current status does not
    *     include them
-   * @param clock the current time in seconds since the epoch. The execution uses this time, and so
-   *     does the decision unless the input records its own date
+   * @param clock the current time in seconds since the epoch. If the input records its own date,
+   *     the decision uses that date, and only the simulated execution uses this time
    */
   public static Simulation of(PolicyInput input, List<Change> changes, long clock, ZoneId zone) {
     Long recorded = input.header().executionDate();
