@@ -40,9 +40,9 @@ public record CheckpointsDocument(
   public static final int MAX_BYTES = 4_096;
 
   /**
-   * The most checkpoint documents that a cluster may have. ZooKeeper can list this many of the
-   * longest names in one reply. Nodes that start new instances at the same time can each exceed the
-   * limit by 500.
+   * The most checkpoint documents that a cluster may have. ZooKeeper can list this many in one
+   * reply, even with the longest names. Each node checks the limit by itself for batches of up to
+   * 500 documents, so nodes that do so at the same time can each exceed it by 500.
    */
   public static final int MAX_DOCUMENTS = 5_000;
 

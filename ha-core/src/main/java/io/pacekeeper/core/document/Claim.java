@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param reason why; may be empty
  * @param since when the claim was made, by the owner's wall clock
  * @param until when the claim expires, or null for never
- * @param outlived whether the resource that this claim stops has been undeclared at any time since
- *     the owner last made the claim
+ * @param outlived for a claim that stops a resource, whether the claim has outlived that resource:
+ *     at some time since the owner last made the claim, the resource was no longer declared
  */
 public record Claim(
     String owner, String reason, Instant since, @Nullable Instant until, boolean outlived) {

@@ -189,11 +189,15 @@ public record CrashedStart(
   }
 
   /**
-   * Returns until when the service prefers other nodes to those whose JVMs died while starting it.
-   * This keeps a service from making every attempt on the same broken node. The preference lasts
-   * five minutes beyond the first delay, and a day beyond each later one. The service still starts
-   * on such a node if no other is left. Returns null if that time is over, or if the service had
-   * not reported a failure before the last JVM died.
+   * Returns until when the service should avoid the nodes whose JVMs it has crashed, so that it
+   * does not make every attempt on the same broken node. The service still starts on such a node if
+   * no other is left.
+   *
+   * <p>After repeated crashes, the next start is delayed. The avoidance ends five minutes after the
+   * first such delay, and a day after each later one.
+   *
+   * @return null if the avoidance is over or has not begun, or if the service had reported no
+   *     failure before the last JVM died
    */
   public @Nullable Instant avoidedUntil(Instant now) {
     Duration time = delay().plus(AVOIDANCE.after(deaths - cause.heldFrom));

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param stopped the claims that stop a resource, by resource or group
  * @param locations the constraints of moves and bans
  * @param changes who changed this document, newest last, at most {@link ChangeNote#LIMIT} entries
- * @param crashes the services during whose start or failure JVMs have died. The nodes write these
- *     records, and a cleanup resets them
+ * @param crashes how often a JVM has died while a service was starting or had just failed. The
+ *     nodes write these records, and an operator's cleanup resets them
  * @param lastPrimaries the last primaries of the services that set promotion scores. The DC writes
  *     these records
  */

@@ -41,16 +41,23 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
      */
     LEASE,
     /**
-     * {@code orders/<node>}: the actions that a node has to carry out. Written by the DC, or by
-     * whoever commits one of the DC's succession plans.
+     * {@code orders/<node>}: the actions that a node has to carry out. Written by the DC. When a
+     * node is lost, whoever ends its lease may write the orders that the DC has prepared in a
+     * {@link #PLAN}.
      */
     ORDERS,
     /** {@code reports/<node>}: the state of a node's resources, as the node reports it. */
     REPORT,
     /**
-     * {@code fencing/<node>}: the request to fence a node, the {@link SwitchMark} of a device call
-     * under way, the last 20 failed attempts and confirmed deaths, and how long the node's lease
-     * has been waited for. Written by whoever ends the lease, waits for it, or calls a device.
+     * {@code fencing/<node>}: the state of a node's fencing. Written by whoever ends the node's
+     * lease, waits for it to expire, or calls a fencing device. It contains:
+     *
+     * <ul>
+     *   <li>the request to fence the node;
+     *   <li>a {@link SwitchMark} while a device is being called;
+     *   <li>the last 20 failed attempts and confirmed deaths;
+     *   <li>how long other nodes have waited for the lease to expire.
+     * </ul>
      */
     FENCING,
     /** Which identities may do what. */

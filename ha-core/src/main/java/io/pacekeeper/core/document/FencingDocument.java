@@ -89,7 +89,7 @@ public record FencingDocument(
     NO,
     /** The host may stay off, because a device that may have cut the power does not restore it. */
     MAYBE,
-    /** The host is off, and no device switches it on. */
+    /** The host is off, and no device will switch it on. */
     YES
   }
 

@@ -11,8 +11,9 @@ import java.time.Duration;
  * <p>See {@code docs/design/fencing.md}.
  *
  * @param session the session timeout that the holder has requested from the store; zero if unknown
- * @param heldSince the transaction since which, as far as the holder knows, at least one node has
- *     always had a valid lease; {@link #THIS_WRITE} just after a gap, and 0 if unknown
+ * @param heldSince the store's transaction since which at least one node has always had a valid
+ *     lease, as far as the holder knows. {@link #THIS_WRITE} if that period begins with this write
+ *     of the lease, and 0 if unknown
  */
 public record FencingHints(Duration session, long heldSince) {
   /** Of a cluster without devices, and of older releases. */

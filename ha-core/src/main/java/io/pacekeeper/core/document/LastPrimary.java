@@ -4,16 +4,17 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records on which node a service was last promoted, and thus which node has the newest data. The
- * node's report cannot tell that, because it is replaced when the node's JVM restarts.
+ * Records on which node a service was last promoted, and thus which node has the newest data. If
+ * all instances go down, the next promotion waits for that node. The node's own report cannot serve
+ * as this record, because it is replaced when the node's JVM restarts.
  *
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  *
  * @param resource the promotable service, or the first member of its group
  * @param token the fencing token of the promotion
- * @param awaitedFrom the first fencing token after all instances were down; 0 if the next promotion
- *     does not wait for this node
- * @param awaitedUntil when that wait ends; null until some node is able to start an instance
+ * @param awaitedFrom when the wait for this node began, as the first fencing token after all
+ *     instances were down; 0 if there is no wait
+ * @param awaitedUntil when the wait ends; null until some node is able to start an instance
  */
 public record LastPrimary(
     String resource, String node, long token, long awaitedFrom, @Nullable Instant awaitedUntil) {
@@ -27,7 +28,8 @@ public record LastPrimary(
   }
 
   /**
-   * Returns this record, with its wait for the node removed if that wait has ended by {@code now}.
+   * Returns this record as of {@code now}: if {@code awaitedUntil} has passed, the result no longer
+   * makes a promotion wait for the node.
    */
   public LastPrimary at(Instant now) {
     return awaitedUntil == null || now.isBefore(awaitedUntil) ? this : notAwaited();

@@ -5,18 +5,20 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long observers have already waited for one version of a lease to expire. It is stored so that
- * a restarted JVM can continue the wait. A duration needs no common clock, and stays a valid lower
- * bound for every later reader.
+ * How long other nodes have already waited for a lease to expire since its last renewal. The age is
+ * stored so that a waiting node can continue the wait after its JVM restarts. It is a duration and
+ * not a time, so it needs no common clock, and is a valid lower bound for every later reader.
  *
- * <p>The age is not stored in the lease itself, because that write would take the lease from a
- * holder that could still renew it. It is stored twice per lease length once the renewals have
- * stopped. So a restart loses up to half a lease plus the time without a JVM, and a JVM that lives
- * for less than a lease adds nothing.
+ * <p>The age is not stored in the lease itself, because writing the lease would take it from a
+ * holder that could still renew it.
+ *
+ * <p>Once the renewals have stopped, the age is stored every half lease length. So a restart loses
+ * up to half a lease of waiting, plus the time for which the JVM was down. A JVM that runs for less
+ * than one lease length adds nothing to the age.
  *
  * @param incarnation the holder of the lease
- * @param written the store's transaction that wrote this version of the lease
- * @param atLeast a lower bound for the time since that write, by the clocks of the observers
+ * @param written the store's transaction that last wrote the lease
+ * @param atLeast a lower bound for the time since that write, by the clocks of the waiting nodes
  */
 public record LeaseAge(String incarnation, long written, Duration atLeast) {
   public LeaseAge {

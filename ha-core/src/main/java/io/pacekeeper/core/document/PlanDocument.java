@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
  * ends the node's lease writes these orders in the same transaction. {@code docs/design/plans.md}
  * explains why that is safe.
  *
- * @param incarnation the incarnation whose end the plan is for
+ * @param incarnation the incarnation of the node whose loss the plan covers
  * @param term the term of the DC that made the plan
  * @param number the number of the plan's orders
  * @param basis the version of each document that the decision was made from
  * @param orders the orders by node; empty once the plan was used
- * @param until when the plan expires because time alone may change the decision; null for never
+ * @param until when the plan expires, or null for never. After that time, the DC might decide
+ *     differently even if no document has changed
  * @param forLeave whether the node may also use the plan for a clean shutdown, in which it stops
  *     all its resources at once
  */

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The text of a warning, split into cause and remedy. The code that finds a problem knows both, and
  * passes them on to the status.
  *
- * <p>Only the warnings that nodes store are plain sentences, because other versions write them too.
- * In those, the remedy follows the last colon.
+ * <p>A warning that a node writes to the store is not split, because other versions of Pacekeeper
+ * write such warnings too. It is one sentence, whose remedy follows the last colon.
  *
  * @param text the whole sentence, for lists and logs
  * @param remedy null only for a stored sentence without a remedy

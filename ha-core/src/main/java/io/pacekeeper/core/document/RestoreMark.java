@@ -10,25 +10,28 @@ import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records that the store was restored to an earlier state or has lost commits. The mark is part of
- * {@code dc/term}, and each election copies it into the next term. Jobs read the mark, because a
- * restore cannot rewrite thousands of their histories in one transaction.
+ * Records that the store has lost data, because it was restored from a backup or has dropped
+ * committed writes. Nodes may still be running on leases that the store has lost, and jobs may have
+ * run without a record. So the election of a DC waits first, and then jobs wait for such runs.
  *
- * @param at when the loss was recorded. Due times of jobs until then may have run without a record
+ * <p>The mark is part of {@code dc/term}, and each election copies it into the next term. Jobs read
+ * the mark, because a restore cannot rewrite thousands of job histories in one transaction.
+ *
+ * @param at when the loss was recorded. Jobs that were due until then may have run without a record
  * @param term the term that was written with the mark. No DC has that term
- * @param hold how long no DC may be elected, because nodes may still be running on leases that the
- *     store has lost. Zero if an administrator knows that there is no such node
+ * @param hold how long the election of a DC waits for the lost leases to expire. Zero if it is
+ *     known that no node runs on such a lease
  * @param timeline set if the application's tables were restored together with the store; null if
  *     the store may have been restored alone
- * @param afterLoss whether runs of jobs from before the loss may still be going on although {@code
- *     hold} is zero
+ * @param afterLoss whether jobs must wait for runs from before the loss even if {@code hold} is
+ *     zero
  * @param waited how much of {@code hold} had passed when the mark was last stored
- * @param jobsWaited how long jobs had by then waited for lost runs, counted from the end of {@code
- *     hold}
- * @param waitsEndedAt when an administrator ended these waits, or null. Without this time, a job
- *     with {@code catchUp = 0} that starts later would skip its run as too late
- * @param wipedAt when a node found that the store had lost the whole cluster; null if it had not,
- *     or if an administrator has raised the tokens since
+ * @param jobsWaited how long jobs had waited after the end of {@code hold} when the mark was last
+ *     stored
+ * @param waitsEndedAt when an administrator ended both waits, or null. Without this time, a job
+ *     with {@code catchUp = 0} would skip the run that has waited, as being too late
+ * @param wipedAt when a node found that the store had lost the whole cluster; null if the loss was
+ *     only partial, or if an administrator has raised the fencing tokens since
  */
 @ToolApi
 public record RestoreMark(
@@ -99,9 +102,9 @@ public record RestoreMark(
   }
 
   /**
-   * Returns the mark for a store that has lost the whole cluster. Its {@code hold} is zero, because
-   * the node has already waited for the deleted leases before it joined. Jobs still wait, because a
-   * lost run may be in its grace period.
+   * Returns the mark for a store that has lost the whole cluster. The election need not wait,
+   * because the node has already waited for the deleted leases to expire before it joined. Jobs do
+   * wait, because a run from before the loss may still be in its grace period.
    */
   public static RestoreMark ofWipe(long knownTerm, Instant now) {
     long term = Math.min(termAbove(knownTerm, now), TermDocument.MAX_TERM - 1);
@@ -109,10 +112,10 @@ public record RestoreMark(
   }
 
   /**
-   * Returns a term that is higher than {@code known}, and than any term that the store may have
-   * lost. Normally this is the number of seconds since 2020. Elections happen less often than once
-   * a second, so the result also grows if one backup is restored twice. If {@code known} is already
-   * far above that number, the result is {@code known} plus a million.
+   * Returns a term that is higher than {@code known}, and higher than any term that the store may
+   * have lost. Normally this is the number of seconds since 2020, which grows faster than elections
+   * raise the term. So even a second restore of the same backup gets a higher term than the first.
+   * If {@code known} is already far above that number, the result is {@code known} plus a million.
    */
   public static long termAbove(long known, Instant now) {
     long floor = Duration.between(FIRST_SECOND, now).toSeconds();
@@ -151,8 +154,9 @@ public record RestoreMark(
 
   /**
    * Returns a mark for the same loss with all waits ended, as by {@code pk token raise
-   * --confirm-stopped}. The mark keeps the last due time that may have run, because with the
-   * current time, jobs would withhold the very run that the command should allow.
+   * --confirm-stopped}. The new mark's {@code at} is {@link #lastDueTime} and not {@code now}. Jobs
+   * withhold the runs that were due until {@code at}, so {@code now} would block the very run that
+   * the command should allow.
    */
   public RestoreMark withoutWaits(long newTerm, Instant now) {
     return new RestoreMark(

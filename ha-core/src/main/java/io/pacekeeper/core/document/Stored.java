@@ -31,7 +31,7 @@ public record Stored(
     }
   }
 
-  /** Returns the next version of this document, as the transaction with this number writes it. */
+  /** Returns the next version of this document, as written by the given transaction. */
   public Stored rewritten(long transaction, @Nullable Document document, @Nullable String problem) {
     return new Stored(key, version + 1, transaction, owner, created, document, problem);
   }

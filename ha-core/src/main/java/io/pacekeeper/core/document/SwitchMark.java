@@ -5,22 +5,22 @@ import java.time.Duration;
 
 /**
  * A stored record that says that a fencing device may be powering the host of a node off or on. The
- * node that calls the device stores this mark before the call, and removes it afterwards. Meanwhile
- * the marked node does not join, and no other node calls a device for it. For example, if node3
- * restarts while a slow power switch is still working, node3 waits instead of starting services on
- * a host that is about to lose power. Neither a confirmed death nor a withdrawal of the request
- * removes the mark, because neither stops a device.
+ * node that calls the device stores this mark before the call, and removes it afterwards. While the
+ * mark exists, the node being fenced does not join, and no other node calls a device for it. For
+ * example, if node3 restarts while a slow power switch is still working, node3 waits instead of
+ * starting services on a host that is about to lose power. The mark stays even if the node is
+ * confirmed dead or the request to fence it is withdrawn, because the device may still be working.
  *
- * <p>If the calling node vanishes, the others wait for {@code lasts}. The DC then repeats the call,
- * unless the death is confirmed or the node returns. A caller of version 0.7.0 or older stores no
- * mark, so a node can join during its call.
+ * <p>If the calling node is lost, the other nodes wait for the duration {@code lasts}. The DC then
+ * repeats the call, unless the node being fenced is confirmed dead or has returned. A caller of
+ * version 0.7.0 or older stores no mark, so a node can join during its call.
  *
  * <p>See {@code docs/design/fencing.md}.
  *
  * @param incarnation the id that the node being fenced got when it joined the cluster
  * @param by the node that calls the device
  * @param process the id of the caller's JVM
- * @param number distinguishes the marks of the caller's JVM
+ * @param number distinguishes this mark from others that the same JVM has stored
  * @param lasts how long a reader must wait, from its first read of the mark, to be sure that the
  *     calls are over
  */

@@ -6,12 +6,12 @@ import java.time.temporal.ChronoUnit;
 
 /**
  * Records that the cluster is being moved out of this store, or restored into it. No node takes
- * part meanwhile. A node whose join was already under way may still join and become DC, but it
- * reads this record before it decides, and so orders no start.
+ * part meanwhile. A node that was already joining may still become DC, but it reads this record
+ * before its first decision, and so orders no start.
  *
- * @param id a random id of the retirement or the restore. A cluster that has moved has one id for
- *     each
- * @param by the administrator who began this stage
+ * @param id a random id of this operation. A move consists of two operations with different ids:
+ *     retiring the cluster in the old store, and restoring it into the new one
+ * @param by the administrator who began the operation
  */
 @ToolApi
 public record Transfer(Stage stage, String id, String by, Instant at) {

@@ -11,13 +11,14 @@ import java.util.Set;
 
 /**
  * Tracks the fencing devices that may have cut the power of a host and have not restored it. For
- * example, if the reboot by a power strip times out and the management board then succeeds, the
- * strip may still be off. The confirmation of the death records that, and the status warns of it.
+ * example, a reboot through a power strip times out, and a reboot through the host's management
+ * board then succeeds. The strip may still be off. This is stored with the confirmation that the
+ * node is dead, so that the status can warn of it.
  */
 final class CutSupplies {
   private final Set<String> devices = new HashSet<>();
 
-  /** Adds the devices that may have cut the power in a stored attempt of an earlier caller. */
+  /** Adds the devices that may have cut the power during an earlier, stored fencing attempt. */
   void add(Attempt former, List<FencingLevel> levels) {
     if (former.isAbandoned()) {
       levels.forEach(level -> devices.addAll(level.ids()));

@@ -7,17 +7,17 @@ import io.pacekeeper.api.fencing.FencingTarget;
 import java.util.Map;
 
 /**
- * The optional actions that a fencing device implements besides {@code off}. A node must know them
- * before it calls the device, because the duration that it announces for the fencing has to include
- * a later {@code on}.
+ * The optional actions that a fencing device implements besides {@code off}. Before a node calls
+ * the device, it announces how long the fencing may take. That time must include a later {@code
+ * on}, so the node needs to know these actions in advance.
  *
  * @param reboot whether the device implements its own reboot
  * @param on whether the device can switch a host on
  */
 public record DeviceActions(boolean reboot, boolean on) {
   /**
-   * Both optional actions. Assumed for a fence agent or a script, which decides by itself what a
-   * reboot does.
+   * A device that supports both {@code reboot} and {@code on}. This is assumed for a fence agent or
+   * a script, which decides by itself what a reboot does.
    */
   public static final DeviceActions ALL = new DeviceActions(true, true);
 

@@ -33,22 +33,23 @@ import org.jspecify.annotations.Nullable;
  * fenced when all devices of one level have succeeded. A round tries the levels in order. For
  * example, with the levels "ipmi" and "pdu-a, pdu-b", ipmi is called first. If ipmi fails all its
  * attempts, both power strips are called. If a power strip fails too, the next round begins with
- * ipmi after a pause. The owner passes in the time and the answers, and asks which device to call
- * next.
+ * ipmi after a pause. The caller passes in the time and the devices' results, and asks which device
+ * to call next.
  *
- * <p>Only a success confirms a death. A failure or an unknown result leads to the next attempt,
- * level or round, in that order. This class sets no limit on the rounds. After {@link #release},
- * the fencing begins no further call that cuts power, but a call under way runs on.
+ * <p>Only a success confirms a death. After a failure or an unknown result, the same device is
+ * tried again, then the next level, and then a new round. This class sets no limit on the rounds.
+ * After {@link #release}, the fencing begins no further call that cuts power, but a call under way
+ * runs on.
  *
  * <p>A reboot is split into "off" and "on" if its level has several devices, or if its device
- * implements {@code on} but no reboot. Each device that was switched off is then asked to switch on
- * if it can, however the round ends. All attempts at "on" share one timeout, so that retries do not
- * prolong the time announced in the {@link SwitchMark}.
+ * implements {@code on} but no reboot. Whatever the result of the round, each device that was asked
+ * for "off" is later asked for "on", if it supports that. All attempts at "on" share one timeout,
+ * so that retries do not prolong the time announced in the {@link SwitchMark}.
  *
- * <p>The reboot of a fence agent is also split once it has timed out. An agent returns from {@code
- * reboot} only when the host has started, so a slow host would otherwise be rebooted without end.
- * The first attempt is not split, because a device's own power cycle leaves no host off if the
- * calling node dies.
+ * <p>A fence agent is first asked for an unsplit {@code reboot}, because the host then comes back
+ * on even if the calling node dies. But an agent returns only when the host has started, so a slow
+ * host could time out and be rebooted without end. After a timeout, the agent's reboot is therefore
+ * split too.
  */
 final class VictimFencing {
   /**
@@ -434,9 +435,9 @@ final class VictimFencing {
   }
 
   /**
-   * Warns of each device that may have cut the power and cannot restore it, if the round ends
-   * without a confirmed death. Also records a failed "on", because the status can then learn only
-   * from a stored attempt that the host may be off.
+   * Warns of each device that may have cut the power and cannot restore it, if all levels have been
+   * tried and the node is not confirmed dead. Also records a failed "on" attempt for the device,
+   * because that is how the status learns that the host may be off.
    */
   private void noteWhatStaysOff() {
     for (FencingDeviceDefinition device : withoutOn) {

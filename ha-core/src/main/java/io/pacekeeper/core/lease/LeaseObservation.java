@@ -19,18 +19,19 @@ import org.jspecify.annotations.Nullable;
  * current version.
  *
  * <p>The observer may revoke the lease once the version has stayed the same for the lease's length
- * plus its margin. By then the lease has expired on the holder's clock too. The margin allows the
- * clocks to differ in rate by 10%, because chrony slews a clock by up to 8.3% by default.
+ * plus a safety margin. By then the lease has expired on the holder's clock too. The margin allows
+ * the clocks to differ in rate by 10%, because chrony slews a clock by up to 8.3% by default.
  *
- * <p>If the lease lists witnesses, their promises can extend it. The same time must then also have
- * passed since the last promise of one witness, or else the outage limit must have passed.
+ * <p>A lease may list witnesses: peers that extend it with promises while the store is down. The
+ * observer must then also wait until one witness has made no promise for the same length of time.
+ * The wait ends at the latest after the outage limit, which is the longest possible extension.
  *
  * <p>See {@code docs/design/lease.md}.
  *
  * @param created the store's transaction that created the lease; 0 if the lease is absent
  * @param version the lease's version; -1 if the lease is absent
- * @param sinceNanos when the observer first handled an answer that showed this version, or a later
- *     transaction
+ * @param sinceNanos when the observer first learned from the store that this version, or a later
+ *     transaction, was committed
  * @param waitNanos how long the version must stay the same until the lease has expired, ignoring
  *     promises
  * @param longestWaitNanos like {@code waitNanos}, but including the longest extension by promises

@@ -35,8 +35,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Derives from a node's documents the state of its resources that external agents run. Such
- * resources outlive the node's JVM.
+ * Reads a node's documents to find the state of the resources that external agents run on that
+ * node. Such resources outlive the node's JVM.
  *
  * <p>See {@code docs/design/agents.md#a-proof-for-the-host}.
  */

@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of one node, as derived from its documents in the store.
  *
- * <p>The lease names the node's incarnation, and documents of other incarnations are ignored. An
- * ordered start counts as possibly active until the lease is over, or until the node has read the
- * newest orders and reports otherwise. If a document is missing or unreadable, any resource could
- * be active on the node.
+ * <p>The lease names the node's incarnation, and documents of other incarnations are ignored. Once
+ * the DC has ordered a start, the resource counts as possibly active. That ends when the lease is
+ * over, or when the node has read the newest orders and reports the resource as inactive. If a
+ * document is missing or unreadable, any resource could be active on the node.
  *
  * <p>See {@code docs/design/core.md#unknown-is-not-no}.
  *

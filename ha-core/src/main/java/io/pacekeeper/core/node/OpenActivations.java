@@ -31,10 +31,10 @@ import org.jspecify.annotations.Nullable;
  * lost node's resources certainly ran until its last renewal of the lease, and may have run until
  * it was confirmed dead.
  *
- * <p>The time of that renewal is estimated, because a lease contains no timestamp: with one, each
- * renewal would be a change that the DC has to process. Each report contains its own time and the
- * lease's version, and each later version adds one renewal interval. A reconnection can make the
- * estimate one interval too late.
+ * <p>A lease contains no timestamp, because the DC would then have to process each renewal as a
+ * change. So the time of the last renewal is estimated. The node's last report says when it was
+ * written, and which version the lease had then. Each later version of the lease adds one renewal
+ * interval to that time. A reconnection can make the estimate one interval too late.
  */
 public final class OpenActivations {
   private final Documents documents;

@@ -9,14 +9,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the promises that this node has given as a witness, and decides whether to give another
- * (rule P5).
+ * Records the promises that this node has given, and decides whether to give another. A promise
+ * extends a peer's lease without the store, and the node that gives it is the peer's witness. See
+ * rule P5 in {@code docs/design/peers.md}.
  *
- * <p>A witness refuses a node that alone has lost the store: one whose renewals have failed for 20
- * s while the witness's own have succeeded. Otherwise that node would keep its services until the
- * outage limit. Until its lease ends, it misses orders, commands and revoked tickets, and if it is
- * the DC, nothing is decided. The request itself says whether the node's renewals fail, so the
- * witness need not watch the node's lease.
+ * <p>The witness refuses a peer that is cut off from a working store: the peer's renewals have
+ * failed for 20 s, while the witness's own have succeeded. Otherwise the peer would keep its
+ * services for the longest possible extension. All that time it would miss orders, commands and
+ * revoked tickets, and if it is the DC, nothing would be decided. The peer's request says whether
+ * its renewals fail, so the witness need not watch the peer's lease.
  */
 public final class GivenPromises {
 

@@ -8,11 +8,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks until when the promises of a node's witnesses allow the node to keep running its services
- * (rules P2 to P4).
+ * Tracks until when a node may keep running its services because its peers have extended its lease.
+ * These peers are the node's witnesses, and each extension is a promise. See rules P2 to P4 in
+ * {@code docs/design/peers.md}.
  *
- * <p>A node joins with no witnesses, and lists only peers that have answered. So peers can be
- * turned on or off in a rolling restart: only the lists change.
+ * <p>A node joins with no witnesses, and lists a peer as a witness only after the peer has
+ * answered. So the use of peers can be turned on or off in a rolling restart, which only changes
+ * these lists.
  */
 public final class PromisedRight {
   private final long lengthNanos;

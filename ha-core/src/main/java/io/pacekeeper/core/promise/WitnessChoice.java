@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * The peers that a node wants as its witnesses. Safety does not depend on this choice. Containers
- * with the same Linux boot id count as one host.
+ * The peers that a node wants as its witnesses, which extend its lease while the store is down. Any
+ * choice of witnesses is safe. Containers with the same Linux boot id count as one host.
  *
  * @param listed the incarnations of the chosen witnesses, by node name
  * @param unreached the nodes that were skipped because they do not answer

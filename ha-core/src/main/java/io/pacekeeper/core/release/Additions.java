@@ -27,13 +27,13 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses new shards and numbered instances if not all instances of their service would fit within
- * the cluster's limits. Checking each start instead would start only some of the shards. Services
- * that are already in force keep their share of the limits, and the smallest additions get the rest
- * first.
+ * Checks a release that adds shards or numbered instances to a service against the cluster's
+ * limits. The addition is refused as a whole unless all instances of the service fit. If each start
+ * were checked instead, only some of the shards would start. Services that are already in force
+ * keep their share of the limits. The rest goes to the additions, the smallest first.
  *
- * <p>A refused service and its group keep the definitions that are in force. A new service whose
- * constraints name a refused new service is refused too.
+ * <p>If a service is refused, it and its group keep the definitions that are in force. If the
+ * refused service is new, the new services whose constraints name it are refused too.
  *
  * <p>See {@code docs/design/deployments.md#new-shards}.
  */

@@ -19,13 +19,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds the services that have to stop before a new release's declarations can take effect: those
- * that change their kind, such as from single to sharded, and members that are removed from a group
- * in maintenance. No node may run these services meanwhile. Until they have stopped, the services
- * that a group or constraint ties to them keep their former definitions.
+ * Finds the services that have to stop before a new release's declarations can take effect:
  *
- * <p>All other changes, including the release's version and properties, apply at once, because the
- * stop can take long.
+ * <ul>
+ *   <li>services that change their kind, such as from single to sharded;
+ *   <li>services that are removed from a group while the group is in maintenance.
+ * </ul>
+ *
+ * <p>No node may run these services until the change has taken effect. Services that a group or
+ * constraint ties to them keep their former definitions until then. All other changes, including
+ * the release's version and properties, apply at once, because a stop can take long.
  */
 final class AwaitedStops {
   private final SortedMap<String, Application> inForce;

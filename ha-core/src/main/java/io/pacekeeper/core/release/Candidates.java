@@ -15,14 +15,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Ranks the application releases that the nodes declare, the best candidate to be in force first.
- * Of each application, the highest version that is running wins.
+ * Ranks the application releases that the nodes declare, to choose the one that is in force. For
+ * each application, the highest version that a node is running wins.
  *
- * <p>A node that is down can keep its release in force, but cannot put one in force. Otherwise a
- * new DC, which restarts the 30 s wait for that node, could bring a lost release back.
+ * <p>A node that has just gone down is expected back for 30 s. Meanwhile its release stays in force
+ * if it already was, but cannot come into force. This matters because a new DC starts the 30 s
+ * again, and could otherwise bring back a release that is no longer running.
  *
- * <p>The release of idle nodes, such as nodes in standby, ranks last. Its version counts only if no
- * other node of the application has services, but its fencing settings still apply.
+ * <p>A release that only idle nodes declare, such as nodes in standby, ranks last. Its version
+ * counts only if no other node of the application declares services. Its fencing settings apply in
+ * any case.
  */
 final class Candidates {
   /** The releases of which a node runs, or has just run. */

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param applications the declarations that should be in force now, by application
  * @param undeclared the services that were in force, and that no node declares any more
- * @param waits whether the result will change again when services have stopped, or when the wait
- *     for their return is over
+ * @param waits whether this result is temporary, because it waits for services to stop, or for a
+ *     restarting node to declare them again
  * @param usesCheckpoints whether the result depends on the stored checkpoints
  */
 public record InForce(

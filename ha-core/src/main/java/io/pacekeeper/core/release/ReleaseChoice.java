@@ -14,16 +14,17 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Chooses the services and properties of each application from the ranked releases.
+ * Merges the ranked releases into one set of services and properties for each application. A
+ * release is running if a node that declares it is up.
  *
  * <ol>
- *   <li>A running release is taken whole unless it contradicts a better one. An extra member at the
- *       end of a group is no contradiction if that service is already in force.
- *   <li>From the other running releases, independent services are added. A service that only such a
- *       release declares also stays if it is in force, or a worker would be down from its own
- *       rollout until that of the last web node.
- *   <li>A service stays wanted if only nodes that are down declare it. No node may run it if a
- *       chosen release declares its group differently.
+ *   <li>Each running release is taken whole, unless it contradicts a release of higher rank. Adding
+ *       a member at the end of a group is no contradiction if that service is already in force.
+ *   <li>A running release that was not taken still adds its services that are not tied to a chosen
+ *       service. It also keeps the services that only it declares, if they are in force. Otherwise
+ *       a worker's service would be down from the worker's upgrade until that of the last web node.
+ *   <li>A service that only nodes that are down declare stays in the configuration. But no node may
+ *       run it if a chosen release declares its group differently.
  * </ol>
  *
  * <p>When the last node of a release is down, the release's properties stay, unless a running node

@@ -13,11 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Keeps the services that are no longer chosen in the configuration until they have stopped and can
- * be dropped.
+ * Handles the services that are missing from the chosen releases. Such a service stays in the
+ * configuration until it has stopped, and is then dropped.
  *
- * <p>If a constraint names such a service, or its external agent is active, the service keeps
- * running for another 30 s in case a restarting node declares it again. There is no such wait if
+ * <p>The stop is delayed by 30 s if a constraint names the service, or if an external agent is
+ * running it, because a restarting node may be about to declare it again. There is no such delay if
  * the application's version has changed.
  */
 final class Removals {

@@ -11,8 +11,9 @@ import java.util.Set;
  * Finds the services that a rollback would need from a node that is down. A rollback to an older
  * version of the application is possible as long as one node still runs that version.
  *
- * <p>A rollback makes all services of that version wanted again, even those of nodes that are down.
- * Otherwise a canary that came and went would hide the loss of the only worker.
+ * <p>After a rollback, the cluster again expects all services of the older version, even those that
+ * only a node that is down declares. For example, the only worker node is lost, and a canary with a
+ * newer version joins and leaves. The worker's service must then still count as missing.
  */
 public final class Rollback {
   private Rollback() {}

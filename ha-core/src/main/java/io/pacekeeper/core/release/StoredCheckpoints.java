@@ -16,12 +16,13 @@ import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Summarizes the stored checkpoints for the check of new declarations: for how many shards each
- * service's checkpoints were written, and how many more instances can get checkpoints.
+ * Summarizes the stored checkpoints, so that new declarations can be checked against them. It tells
+ * how many shards each service had when it wrote its checkpoints, and how many more instances can
+ * get checkpoints.
  *
- * <p>Each checkpoints document records its service's number of shards, and the document with the
- * highest fencing token counts. So a reset of the checkpoints also resets that number, even if an
- * older {@code pk} does it.
+ * <p>The number of shards is recorded in each of the service's checkpoint documents. If they
+ * differ, the document with the highest fencing token counts. The number is stored nowhere else, so
+ * resetting the checkpoints also resets it, even with an older {@code pk}.
  */
 public final class StoredCheckpoints {
   /** Those of a new cluster. */

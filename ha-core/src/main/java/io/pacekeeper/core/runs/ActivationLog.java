@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The activations that have ended on a node, including those of its former incarnations. The log is
- * part of the node's report, whose resource states cover the activations that still last. Times are
- * by the node's wall clock, to the millisecond.
+ * part of the node's report. Activations that have not ended are in the report's resource states
+ * instead. Times are by the node's wall clock, to the millisecond.
  *
  * @param begun when the log was created; distinguishes it from another log under the same node name
  * @param completeFrom the log contains every activation that ended after this time
@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * @param leaseStops when the node has stopped or demoted resources because its lease was ending.
  *     The node keeps these in memory until it reaches the store, so they are lost if its JVM ends
  *     first
- * @param stamp when the report was written; null if no activation is missing from the log
+ * @param stamp when the report was written, to estimate how long its open activations lasted; null
+ *     if no activation is missing from the log
  */
 public record ActivationLog(
     Instant begun,
@@ -39,7 +40,8 @@ public record ActivationLog(
   public static final int MAX_RUNS = 100;
 
   /**
-   * How many older activations are also kept if those of shards have pushed them out of the log.
+   * The most activations that are kept in addition to {@link #MAX_RUNS}, if the activations of
+   * shards would push them out of the log.
    */
   private static final int MAX_EARLIER = 50;
 
@@ -105,9 +107,10 @@ public record ActivationLog(
   }
 
   /**
-   * Returns a copy with only the {@link #MAX_RUNS} activations that ended last. If many of those
-   * belong to shards, up to {@link #MAX_EARLIER} older ones stay too: those of single services, and
-   * one for each set of shards that ended together.
+   * Returns a copy that keeps only the {@link #MAX_RUNS} activations that ended last. A service
+   * with many shards could fill the log alone. In that case up to {@link #MAX_EARLIER} older
+   * activations are kept too: those of unsharded services, and one for each set of shards that
+   * ended together.
    */
   public ActivationLog bounded() {
     int tooMany = runs.size() - MAX_RUNS;

@@ -25,8 +25,8 @@ import java.util.function.ToIntBiFunction;
 /**
  * Speeds up a rebalance by trying each move on only the part of the cluster that the move can
  * affect. The result is the same as for the whole cluster. A part consists of the moving resource,
- * the {@linkplain Survey unsettled} resources, and those that {@linkplain MoveReach constraints tie
- * to them}. All other resources only count as load on their nodes.
+ * the resources that {@linkplain Survey any move may affect}, and the resources that {@linkplain
+ * MoveReach constraints tie to these}. All other resources only count as load on their nodes.
  *
  * <p>See {@code docs/design/scheduler.md#trying-a-move}.
  */
@@ -64,7 +64,9 @@ final class ClusterParts implements MoveTrials {
   }
 
   /**
-   * Returns the whole cluster if capacities count, because a move can then displace any resource.
+   * Returns the part of the cluster that a move of resource {@code id} can affect. If the placement
+   * considers the nodes' capacities, that is the whole cluster, because a move can then displace
+   * any resource.
    */
   @Override
   public Cib toMove(String id) {

@@ -22,8 +22,8 @@ final class MoveReach {
     ConstraintGraph graph = cib.graph();
     for (String id : cib.resources().keySet()) {
       graph.followers(id, Edge.class).forEach(this::add);
-      // Keep a resource together with the members of a group of the same name. In a part without
-      // the resource, constraints that name it would wrongly refer to the group.
+      // If a resource has the same name as a group, include it whenever a member of the group is
+      // included. Otherwise the constraints that name the resource would be applied to the group.
       graph.groups().all().getOrDefault(id, List.of()).forEach(member -> add(id, member));
     }
   }

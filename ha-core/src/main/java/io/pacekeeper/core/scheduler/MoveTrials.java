@@ -30,7 +30,7 @@ interface MoveTrials {
 
   SchedulingResult decide(Cib part);
 
-  /** Accepts a move: {@code part} has the state after the move, and later trials start from it. */
+  /** Accepts a move, so that later trials start from {@code part}, the state after the move. */
   void keep(Cib part);
 
   /**

@@ -12,9 +12,10 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Finds the stops in a transition that are part of a restart. A restart across nodes takes several
- * decisions, and the last one sees only a stopped resource. So the DC records these stops for their
- * node, and the resource keeps its stickiness there.
+ * Finds the stops in a transition (the scheduler's plan of actions) that are part of a restart. If
+ * a restart involves several nodes, the stop and the start are in different decisions. The later
+ * decision sees only a stopped resource, and might start it elsewhere. So the DC records on which
+ * node it stopped the resource, and the resource keeps its stickiness there.
  *
  * @param requested the resources and shards that an administrator is restarting
  */
@@ -26,17 +27,17 @@ public record RestartStops(Transition transition, Set<String> requested) {
     }
     String name = action.resource();
     Set<String> next = AssignedNodes.of(transition.assignment(), name);
-    // An administrator's restart disables the resource, so the instance has no next node. A single
-    // shard keeps its node only if it alone is restarted, so that restarting all shards spreads
-    // them again.
+    // An administrator's restart first disables the resource, so "next" is empty. A shard returns
+    // to its node only if it was restarted by its own name. Restarting the whole service spreads
+    // the shards anew.
     boolean onRequest =
         InstanceName.isNumbered(name) ? requested.contains(name) : !requested.isEmpty();
     return next.isEmpty() ? onRequest : next.contains(action.node());
   }
 
   /**
-   * Returns the nodes with the instances of these stops added to {@code restarting}, as the DC
-   * would record them.
+   * Returns a copy of {@code nodes} in which each instance that is stopped for a restart is listed
+   * in its node's {@code restarting}, as the DC would record it.
    */
   public SortedMap<String, NodeState> notedIn(SortedMap<String, NodeState> nodes) {
     SetMultimap<String, String> stopped = HashMultimap.create();

@@ -25,13 +25,13 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the unsettled resources: those that a move may affect although no constraint ties them to
- * the moving resource. All others are settled: they are healthy, no correction applies to them, and
- * they stay where they are whatever the load of the nodes.
+ * the moving resource. All others are settled: they are healthy, the scheduler adds no ban for
+ * them, and they stay where they are whatever the load of the nodes.
  *
  * <p>For example, a service with a stickiness of 0 stays on node1 only while no other node has
- * fewer resources. To find all such cases, the policy engine runs twice, breaking ties once in
- * favour of the first node and once in favour of the last. A resource that depends on a tie gets
- * different nodes in the two results.
+ * fewer resources. To find all such cases, the policy engine runs twice. Among nodes with equal
+ * scores, one run chooses the first node, and the other run the last. A resource that gets
+ * different nodes in the two runs is unsettled.
  *
  * @param unsettled the ids of the unsettled resources
  * @param counts how many instances the engine placed on each node for each resource; for settled
@@ -49,8 +49,9 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
     Decision first = Decision.withScores(index, nodes, reported, now, forwards);
     Decision second = Decision.withScores(index, nodes, reported, now, backwards);
     Search search = new Search(now, false);
-    // Apply the corrections only if there is a promotable resource. The other corrections add bans
-    // only after an event such as a failure, which eventful() detects.
+    // The full scheduler may add bans that the policy engine alone does not. Run it only if there
+    // is a promotable resource. Other resources get such bans only after an event such as a
+    // failure, which eventful() detects.
     boolean promotable =
         cib.resources().values().stream().anyMatch(ResourceDefinition::isPromotable);
     Cib corrected = promotable ? search.decideUnguarded(cib).cib() : cib;
@@ -69,8 +70,8 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
           places.equals(Set.copyOf(first.assigned(r)))
               && places.equals(Set.copyOf(second.assigned(r)))
               && forwards.agreesWith(backwards, r);
-      // Count a resource as unsettled if the cluster leaves it alone, as in maintenance, and it has
-      // constraints. It can block the stop of a resource that it depends on.
+      // A resource that the cluster leaves alone, as in maintenance, can block the stop of a
+      // resource that it depends on. So it is unsettled if constraints tie it to others.
       boolean blocks = reported.of(r).hold() != null && cib.graph().isTied(id);
       if (!stays || blocks || !isSame(id, cib, corrected)) {
         unsettled.add(id);
@@ -114,13 +115,14 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
     return (state.phase() == Phase.STARTED || state.phase() == Phase.STOPPED)
         && (stage == Stage.PROMOTED || stage == Stage.UNPROMOTED)
         && state.failure() == null
-        // An instance that runs again is past its failures, although their count remains.
+        // The failure count remains after a restart, so ignore it if the instance runs again.
         && (state.failcount() == 0 || state.phase() == Phase.STARTED);
   }
 
   /**
-   * Returns whether a failure has put the node in standby. All resources are then unsettled,
-   * because a correction that lifts the failure makes the node available to each of them.
+   * Returns whether this resource's failure has put its node in standby. The scheduler may lift
+   * that failure for a retry, which makes the node available to every resource again. So all
+   * resources then count as unsettled.
    */
   private static boolean closesItsNode(ResourceState state) {
     Failure failure = state.failure();

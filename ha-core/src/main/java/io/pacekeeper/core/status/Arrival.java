@@ -22,9 +22,7 @@ record Arrival(String node, Instant since, @Nullable String from, String reason)
   private static final Pattern MOVE =
       Pattern.compile("\\S+ moves from (\\S+) to \\S+ in transition \\S+: (.*)", Pattern.DOTALL);
 
-  /**
-   * Returns how an instance came to its node, or null unless exactly one node runs the instance.
-   */
+  /** Returns how an instance came to its node, or null if it runs on no node or on several. */
   static @Nullable Arrival of(DocumentSet documents, Cib cib, String name) {
     Arrival found = null;
     for (NodeState node : cib.nodes().values()) {

@@ -30,9 +30,10 @@ final class AwaitedPrimaryWarning {
   private AwaitedPrimaryWarning() {}
 
   /**
-   * Returns the warnings by the id of each waiting resource: the service, and those that its
-   * primary needs, such as an IP address. There is no warning while the awaited node is available
-   * and no instance has started yet, because that is an ordinary start.
+   * Returns the warning for each waiting resource, by resource id. The waiting resources are the
+   * service and the resources that its primary needs, such as an IP address. There is no warning if
+   * the awaited node is available and no instance has started yet, because that is an ordinary
+   * start.
    */
   static Map<String, Problem> of(Cib cib) {
     Map<String, Problem> warnings = new TreeMap<>();

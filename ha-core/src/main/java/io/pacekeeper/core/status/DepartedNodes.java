@@ -14,10 +14,10 @@ import java.util.List;
  * Finds the resources that are missing only because all nodes that declare them were shut down
  * cleanly.
  *
- * <p>Such a resource makes the cluster's health only {@code degraded}, because somebody asked for
- * the shutdown, and the cluster cannot tell an undone rollout from a worker that was shut down. The
- * health is still {@code failed} after a crash, or if a service of the remaining nodes needs the
- * missing resource.
+ * <p>A missing resource normally makes the cluster's health {@code failed}. These resources make it
+ * only {@code degraded}, because the shutdown was intended, and may just have undone a rollout that
+ * added the resource. The health is {@code failed} if a node crashed instead, or if a service of
+ * the remaining nodes needs the missing resource.
  */
 record DepartedNodes(DocumentSet documents, Cib cib) {
   /** Returns whether a node is alive and is not leaving. */

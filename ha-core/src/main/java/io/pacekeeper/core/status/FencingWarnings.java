@@ -117,8 +117,9 @@ final class FencingWarnings {
             .formatted(
                 node, open.action().name().toLowerCase(Locale.ROOT), open.by(), open.reason());
     FencingDocument.Attempt last = history.lastAttempt(open.incarnation());
-    // Report the last failed "off" or "reboot". The very last attempt may be the "on" that follows
-    // a failed "off", which would suggest that the "off" had succeeded.
+    // Report the last failed "off" or "reboot" rather than the very last attempt. That attempt may
+    // be the "on" that follows a failed "off", and naming it would suggest that the "off" had
+    // succeeded.
     FencingDocument.Attempt cut = history.lastFailedCut(open.incarnation());
     String power =
         history.unfinishedReboot(open.incarnation()) == null ? "" : "; the host may be off or on";

@@ -15,14 +15,18 @@ import java.util.Set;
  * not hide the other events.
  */
 public final class FoldedInstances {
-  /** Up to this many events are not collapsed: the stop and the start of one move, plus one. */
+  /**
+   * Up to this many events are shown separately. That is one more than the stop and the start of a
+   * single move.
+   */
   private static final int FEW = 3;
 
   private FoldedInstances() {}
 
   /**
-   * Returns the events with those of each resource's shards collapsed into one line, within each
-   * unbroken sequence of moves and transitions.
+   * Returns the events, with the events of each resource's shards collapsed into one line. Only
+   * events of the kinds "move" and "transition" are collapsed. An event of any other kind ends the
+   * line, and later events begin a new one.
    */
   public static List<Event> of(List<Event> events) {
     Set<String> sharded = InstanceName.numberedResources(events.stream().map(Event::resource));
@@ -54,7 +58,8 @@ public final class FoldedInstances {
         lines.addAll(all);
         continue;
       }
-      // Prefer to show a move, because its text gives a reason, unlike that of a transition.
+      // Show a "move" event if there is one, because it gives a reason, and a "transition" event
+      // does not.
       Event shown = all.stream().filter(FoldedInstances::isMove).findFirst().orElse(all.get(0));
       String text =
           "%s; and %s more events of the instances of %s until here: see pk history --resource %3$s"

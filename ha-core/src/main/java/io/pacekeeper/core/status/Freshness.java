@@ -7,9 +7,10 @@ import java.time.Duration;
 /**
  * Classifies a lease by the time since its last renewal, for the status.
  *
- * <p>The status can report {@link #TOO_OLD} after the node has already begun to stop its services,
- * because the node counts from when it sent the renewal, and the store from when the renewal
- * arrived. With the defaults, this happens only if the renewal was in flight for over 1.5 s.
+ * <p>The status should report {@link #TOO_OLD} by the time that the node begins to stop its
+ * services. It can be late, because the node counts from when it sent the renewal, and the store
+ * counts from when the renewal arrived. With the defaults, it is late only if the renewal took over
+ * 1.5 s to arrive.
  */
 public enum Freshness {
   FRESH,

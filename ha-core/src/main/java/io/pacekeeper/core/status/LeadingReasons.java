@@ -31,12 +31,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the first sentences of a resource's explanation: who has requested what, when and why, as
- * in "ann disabled ledger at 2026-03-01T02:00:00Z: new schema." If no operator has moved the
- * resource, the sentences say why the cluster has.
+ * in "ann disabled ledger at 2026-03-01T02:00:00Z: new schema." If the cluster has moved the
+ * resource by itself, the sentences say why.
  *
  * <p>This information comes from the stored documents, because the scheduler sees only a target
- * role or a score. A claim names its owner. The author of a move or ban is only in the list of
- * recent changes, and is unknown once that entry has been dropped.
+ * role or a score. A {@link Claim}, such as a request to stop, names its owner. But the author of a
+ * move or ban is recorded only in the list of recent changes, and is unknown once that entry has
+ * been dropped.
  */
 final class LeadingReasons {
   private static final int MAX_SENTENCES = 5;
@@ -112,8 +113,8 @@ final class LeadingReasons {
   }
 
   /**
-   * Adds a sentence on who has disabled the resource or, if it is enabled, a resource that it
-   * needs.
+   * Adds a sentence on who has disabled the resource. If the resource itself is enabled, says who
+   * has disabled a resource that it needs.
    */
   private void addStops() {
     if (definition.targetRole() == TargetRole.STOPPED) {
@@ -167,8 +168,9 @@ final class LeadingReasons {
   }
 
   /**
-   * Adds a sentence for each operator's move that is still in force. If there is none, adds the
-   * last finished move, provided that the resource has stayed on that node since.
+   * Adds a sentence for each move that an operator has requested and that is still in force. If
+   * there is none, describes the last finished move, provided that the resource has stayed on that
+   * move's target node since.
    */
   private void addMove() {
     NotedMove last = NotedMove.last(directives.changes(), names);
@@ -254,8 +256,9 @@ final class LeadingReasons {
   }
 
   /**
-   * Returns whether a node's standby or maintenance may be why the resource runs elsewhere. It is
-   * not if the resource was on its current node before the claim was made.
+   * Returns whether the request for a node's standby or maintenance may be the reason why the
+   * resource runs elsewhere. The request cannot be the reason if the resource was already on its
+   * current node when the request was made.
    */
   private boolean mayHaveKeptAway(Claim claim, String node) {
     if (arrival == null) {
@@ -308,8 +311,9 @@ final class LeadingReasons {
   }
 
   /**
-   * Returns the words for the subject of a move or ban. If that is another member of this
-   * resource's group, they name the group too, because a group's members move together.
+   * Returns how a sentence names {@code subject}, the resource that an operator has moved or
+   * banned. If that is another member of this resource's group, the group is named too, because a
+   * group's members move together.
    */
   private String withGroup(String subject) {
     String group = groups.groupOf(InstanceName.resource(subject));

@@ -61,8 +61,8 @@ record NotedMove(String name, String node, boolean promoted, ChangeNote note, In
   }
 
   /**
-   * Returns whether an instance that started at {@code activeSince} has been running ever since
-   * this move.
+   * Returns whether an instance has been running ever since this move, which means that its start
+   * at {@code activeSince} was no later than the end of the move.
    */
   boolean hasLasted(Instant activeSince) {
     return !activeSince.isAfter(end.plus(CLOCK_SKEW));

@@ -58,9 +58,13 @@ import org.jspecify.annotations.Nullable;
  * Says why instances are missing and what to do about that, both for the diagnosis and for {@code
  * explain}. It extends the scheduler's explanation with facts from the stored documents.
  *
- * <p>A failure is named only while it keeps the resource off a node. An advised command also ends
- * the requests of other owners, because a forgotten request is rarely the reader's own. No remedy
- * advises ending a maintenance while a host has not been probed.
+ * <ul>
+ *   <li>A failure is named only while it keeps the resource off a node.
+ *   <li>If a request, such as a maintenance, is the cause, the advised command ends it for all
+ *       owners. A forgotten request is rarely the reader's own.
+ *   <li>Ending a maintenance is never advised until every host has been checked for running
+ *       resources.
+ * </ul>
  */
 final class OutageCauses {
   /** An outage can hit thousands of resources, and people read of the first few. */
@@ -225,7 +229,7 @@ final class OutageCauses {
               || failures.stream().noneMatch(one -> one.node().name().equals(node.node())))) {
         obstacles.computeIfAbsent(obstacle.words(), any -> new ArrayList<>()).add(node.node());
         if (obstacle.remedy() != null) {
-          // List the remedy of an offline node first, if being offline is its only obstacle.
+          // If a node could run the resource but is offline, list that node's remedy first.
           boolean onlyOffline = isOffline(node.node()) && !obstacle.words().contains("; ");
           remedies.add(onlyOffline ? offline++ : remedies.size(), obstacle.remedy());
         }

@@ -34,10 +34,14 @@ import org.jspecify.annotations.Nullable;
  * <p>The cluster makes no progress while a node is unclean, a document is unreadable, the cluster
  * waits after a restore, or the DC cannot decide.
  *
- * <p>The status can wrongly show {@code failed} between two operations if the reader's clock is
- * more than 30 s off, or during a {@code startupDelay} of over 30 s. If the reader does not know
- * when the leases were written, an election counts as progress however long it takes, but the alert
- * {@code PacekeeperNoDc} still fires.
+ * <p>The answer can be wrong in two ways:
+ *
+ * <ul>
+ *   <li>The status can show {@code failed} between two operations if the clock of the process that
+ *       reads it is more than 30 s off, or during a {@code startupDelay} of over 30 s.
+ *   <li>If the times of the leases' last writes are unknown, an election counts as progress however
+ *       long it takes. The alert {@code PacekeeperNoDc} still fires then.
+ * </ul>
  */
 final class Progress {
   private static final Duration MAX_PAUSE = Duration.ofSeconds(30);

@@ -67,8 +67,8 @@ final class RequestedStops {
   }
 
   /**
-   * Computes the consequences of only the stops in {@code asked}, as if those resources were
-   * disabled.
+   * Computes which starts and promotions would be prevented if the resources in {@code asked} were
+   * disabled. All other requested stops are ignored.
    */
   RequestedStops(Cib cib, List<Act> asked) {
     this.cib = cib;

@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns of resources that are declared again after they were {@linkplain DroppedStops dropped}, and
- * are still paused or disabled by a request from before the drop. There is no warning if anybody
- * has made a newer request, because the stop is then clearly intended.
+ * Warns of a resource that was {@linkplain DroppedStops dropped} from the configuration and later
+ * declared again, if a request from before the drop still pauses or disables it. There is no
+ * warning if anybody has made a newer request, because the stop is then clearly intended.
  */
 record ReturnWarnings(GroupSettings groups, DirectivesDocument directives, Cib cib, Instant now) {
   static void addTo(

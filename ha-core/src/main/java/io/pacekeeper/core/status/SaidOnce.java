@@ -22,8 +22,8 @@ final class SaidOnce {
   private SaidOnce() {}
 
   /**
-   * Returns the explanation with each advised command given only once: in the overall remedy, or
-   * else at the first node that it applies to.
+   * Returns the explanation with each advised command given only once. A command stays in the
+   * overall remedy if it is there, and otherwise in the line of the first node that it applies to.
    */
   static Explanation of(Explanation why) {
     List<NodeCase> cases = why.nodes().stream().map(SaidOnce::withoutStop).toList();

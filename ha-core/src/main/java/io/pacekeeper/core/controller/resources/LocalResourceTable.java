@@ -151,7 +151,7 @@ final class LocalResourceTable {
         .anyMatch(service -> service.phase() != Phase.BLOCKED && !service.exits());
   }
 
-  /** Allows more stops at once while the lease is ending, so that all of them finish in time. */
+  /** Lets more stops run in parallel while the lease is ending, so that they finish in time. */
   void resizeStopLane(Conditions given) {
     ends.resize(
         given.endingLease() == null ? parallel : Math.max(parallel, LeaseOptions.STOPS_AT_ONCE));

@@ -57,10 +57,10 @@ public final class LocalResources {
    * @param endingLease the settings of the node's lease if it is about to end or is over, otherwise
    *     null. The node then runs more stops at once, and waits less for a monitor that blocks a
    *     stop
-   * @param holdsLease whether the lease, or the promises of peers, still keep other nodes from
-   *     starting this node's resources
-   * @param mayAwaitStarts whether a start, promotion or migration that a stop has interrupted may
-   *     still use up its own timeout before the timeout of the stop begins
+   * @param holdsLease whether the node's lease, with any extension by peers, is still valid, so
+   *     that no other node may start this node's resources
+   * @param mayAwaitStarts whether a stop that interrupts a start, promotion or migration may wait
+   *     until that operation times out. The stop's own timeout then begins only after this wait
    * @param mayAwaitRuns whether the stop of a job may wait for a run beyond the timeout of the
    *     stop. False once the application has waited long enough for the node to leave
    */
@@ -240,12 +240,13 @@ public final class LocalResources {
   }
 
   /**
-   * Returns the shortest time for which any active resource that must not run twice may outlive the
-   * lease, or MAX_VALUE if there is no such resource. An idle job counts as active with an endless
-   * grace period, so that the JVM is still halted if the node itself fails, and a supervisor
-   * restarts it.
+   * Returns how long this node's resources may keep running after its lease has ended. This is the
+   * shortest grace period among the active resources that must not run twice, or MAX_VALUE if there
+   * is no such resource.
    *
-   * @param sparesIdleJobs whether a job may outlive the lease without limit while it is in no run
+   * @param sparesIdleJobs whether a job that is between runs gets an endless grace period. Such a
+   *     job still counts as active, so that the JVM is halted if the node itself fails, and a
+   *     supervisor can restart the JVM
    */
   public long shortestGraceNanos(
       Function<String, ResourceDefinition> definitions, boolean sparesIdleJobs) {

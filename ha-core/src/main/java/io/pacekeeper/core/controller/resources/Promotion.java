@@ -33,8 +33,8 @@ final class Promotion {
   private int scoreBeforeStart;
 
   /**
-   * The highest promotion score that the instance has set as the primary since its last start. Kept
-   * because a demotion may lower the current score.
+   * The highest promotion score that the instance has set as the primary since its last start. It
+   * is kept separately, because a demotion may lower the current score.
    */
   private int scoreAsPrimary = Integer.MIN_VALUE;
 

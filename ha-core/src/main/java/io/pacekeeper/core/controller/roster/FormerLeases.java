@@ -28,9 +28,9 @@ final class FormerLeases {
   private static final int MAX_STEPS = 500;
 
   /**
-   * How long the DC waits after it has seen a lease end before it may delete the lease. Documents
-   * arrive one by one, and a report of that node that arrived after the deletion would look like a
-   * crash.
+   * How long the DC waits before it deletes a lease that it has seen end. The DC receives documents
+   * one by one, so the node's last report may arrive later than the end of its lease. If the lease
+   * were already deleted, that report would look like a crash.
    */
   private static final long SETTLING = Duration.ofSeconds(10).toNanos();
 

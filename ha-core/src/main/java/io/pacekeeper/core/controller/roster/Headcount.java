@@ -20,18 +20,23 @@ import org.jspecify.annotations.Nullable;
  * Decides which new node replaces which departed node of the same application, one for one. For
  * example, when a pod returns under a new name, the cluster can forget the old name.
  *
- * <p>A node replaces a crashed node only if it first joined after the crash, because an earlier
- * join has made the application larger. The exact time of a crash is unknown, so the last renewal
- * of the lease counts, or the first missed renewal if the two nodes were started together.
+ * <p>The time at which the new node first joined decides whether it is a replacement:
  *
- * <p>A node replaces one that has left cleanly if it first joined afterwards, or up to five minutes
- * earlier, as in a rollout that starts each new node first. It may have joined a day earlier if it
- * has some but not all of the old node's services, as in a blue-green deployment. Nodes that join
- * within a minute were started together, so none replaces another in advance, unless a third node
- * ended between their joins.
+ * <ul>
+ *   <li>If the old node crashed, the new node must have joined after the crash. An earlier join has
+ *       only added a node. The time of the crash is unknown, so the last renewal of the lease is
+ *       used, or the first missed renewal if both nodes were started together.
+ *   <li>If the old node left cleanly, the new node may also have joined up to five minutes earlier,
+ *       as in a rollout that starts each new node first.
+ *   <li>These five minutes grow to a day if the new node has some but not all of the old node's
+ *       services, as in a blue-green deployment.
+ * </ul>
  *
- * <p>Applications that share a service count as one, because that is how a renamed application
- * looks. A one-off command that joins briefly looks like a replaced instance, so such commands must
+ * <p>Two nodes count as started together if they joined within a minute, and no third node left in
+ * between. One of them is then never an early replacement for the other.
+ *
+ * <p>Two applications that share a service count as one, because the application may have been
+ * renamed. A one-off command that joins briefly looks like a replaced node, so such commands must
  * set {@code pacekeeper.enabled=false}.
  *
  * <p>See {@code docs/design/deployments.md#forgetting-nodes}.
@@ -142,21 +147,24 @@ final class Headcount {
 
   /**
    * Returns whether a departed node was replaced in a rollout of another release. Only then may the
-   * cluster drop the services that this node alone declared. The node must have left cleanly, its
-   * replacement must have joined at most 5 minutes later, and one of these must hold for all
-   * running nodes of the application:
+   * cluster drop the services that no other node declares.
+   *
+   * <p>The old node must have left cleanly, and its replacement must have joined no later than 5
+   * minutes after that. The application's running nodes must also show one of three signs of a
+   * rollout:
    *
    * <ul>
-   *   <li>They joined after the old node, share a service with it, and each replaces a node that
-   *       had the same services as the old node. If only one runs, it joined at most 15 minutes
-   *       before the old node left.
-   *   <li>They have another application version, and the replacement joined at most 5 minutes
-   *       before the old node left.
-   *   <li>They joined after the old node and at most 15 minutes before it left, and the replacement
-   *       at most 5 minutes before.
+   *   <li>Each is newer than the old node, shares a service with it, and has replaced a node with
+   *       the old node's services. If only one node runs, it must have joined no earlier than 15
+   *       minutes before the old node left.
+   *   <li>Each has a different application version than the old node.
+   *   <li>Each is newer than the old node, and joined no earlier than 15 minutes before the old
+   *       node left.
    * </ul>
    *
-   * <p>A canary with another version needs no replacement if it was only added to the other nodes.
+   * <p>The last two signs count only if the replacement joined no earlier than 5 minutes before the
+   * old node left. A canary, which is an additional node with a different version, needs no
+   * replacement.
    */
   boolean isRolledOver(KnownNode node) {
     KnownNode replacement = replacements.get(node.name());

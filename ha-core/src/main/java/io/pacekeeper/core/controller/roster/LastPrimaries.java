@@ -34,15 +34,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Updates, on the DC, the {@link LastPrimary} record of each service that sets promotion scores.
+ * Records on which node each service was last promoted. After an outage of all nodes, the next
+ * promotion waits for that node, because it has the newest data. The DC keeps such a {@link
+ * LastPrimary} record for each service that sets promotion scores.
  *
  * <p>For example, all hosts lose power while node1 is the primary, and node3 returns first. The DC
- * finds no instance, and records that it awaits node1 before it orders any start. The wait ends
- * with the next promotion, after five minutes, or when node1 is removed. The record is deleted if
- * all nodes that can run the service have new names.
+ * finds no running instance. Before it orders any start, it records that the promotion waits for
+ * node1. The wait ends with the next promotion, after five minutes, or when node1 is removed. The
+ * record is deleted if all nodes that can run the service have come back under new names.
  *
  * <p>After a power cut, the store shows the dead nodes as members until their leases expire. So an
- * instance counts only if its node has written something since the DC's node joined.
+ * instance counts as running only if its node has written something since the DC's node joined.
  *
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  */
@@ -50,8 +52,8 @@ public final class LastPrimaries {
   private static final Duration WAIT = Duration.ofMinutes(5);
 
   /**
-   * How often the DC checks whether a silent member is alive after all. The DC has to poll, because
-   * the renewal of a lease triggers no decision.
+   * How often the DC checks again while some member has shown no sign of life. The DC has to poll,
+   * because the member may only renew its lease, and a renewal triggers no decision.
    */
   private static final Duration NEXT_LOOK = Duration.ofSeconds(1);
 
@@ -65,7 +67,7 @@ public final class LastPrimaries {
   /**
    * Creates the updater for one snapshot of the cluster.
    *
-   * @param next the number of the DC's next orders
+   * @param next the sequence number that the DC will give to its next orders to the nodes
    */
   public LastPrimaries(
       Documents documents,
@@ -94,8 +96,8 @@ public final class LastPrimaries {
   }
 
   /**
-   * Returns the write that begins a wait for a last primary, which must be committed before any
-   * order. Returns an empty list if no wait begins.
+   * Returns the write that makes a promotion wait for the last primary's node, or an empty list if
+   * no such wait begins now. The DC must commit this write before it orders any action.
    */
   public List<Transaction.Step> urgentSteps() {
     if (effective.lastPrimaries().isEmpty()) {
@@ -177,7 +179,8 @@ public final class LastPrimaries {
     } else if (promoted.stream().noneMatch(this::hasScore)) {
       return Stream.empty();
     }
-    // A service may have several primaries. If some are missing, keep their records too.
+    // A service may have several primaries. If only some of them are running, also keep the records
+    // of the missing ones.
     Stream<LastPrimary> lacking =
         known.stream()
             .filter(last -> nodes.containsKey(last.node()))
@@ -199,8 +202,8 @@ public final class LastPrimaries {
     } else if (hasOnlyNewNames(last)) {
       return null;
     }
-    // Restart the five-minute wait if a DC of a new term finds no instance, because that means
-    // another outage.
+    // If no instance runs and the wait began in an earlier term, there has been another outage
+    // since. So restart the five-minute wait for the last primary's node.
     boolean begins = down && OrderNumber.ofToken(last.awaitedFrom()).term() != next.term();
     long from = begins ? next.token() : last.awaitedFrom();
     Instant until = begins ? null : last.awaitedUntil();
@@ -232,9 +235,9 @@ public final class LastPrimaries {
   }
 
   /**
-   * Returns whether the node has been a member since before the last primary was lost. A node that
-   * rejoined later, as after an outage of the store, still reports its earlier instance, which must
-   * not count.
+   * Returns whether {@code node} has been a member since before the last primary was lost. A node
+   * that rejoined later, as after an outage of the store, still reports the instance that it ran
+   * earlier. That report does not show that the service has stayed up.
    */
   private boolean wasMemberWith(String node, LastPrimary last) {
     KnownNode primary = KnownNode.of(documents, last.node());
@@ -243,8 +246,8 @@ public final class LastPrimaries {
   }
 
   /**
-   * Returns whether an instance has kept running since before the wait began. Its node then only
-   * seemed to be lost.
+   * Returns whether an instance has kept running since before the wait for the last primary began.
+   * If so, the service was never completely down, and the wait is not needed.
    */
   private boolean hasSurvivor(LastPrimary last) {
     return living().keySet().stream()

@@ -4,9 +4,12 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 
 /**
- * A limited number of slots for concurrent operations, which all resources share. The last eighth
- * of the slots is reserved for the first attempts of resources that hold no slot. So one resource
- * with many failing shards cannot make the others wait for its timeouts.
+ * Limits how many operations run at the same time. Each operation takes one of the slots, which all
+ * resources share.
+ *
+ * <p>One resource with many failing shards could fill all slots, and make the other resources wait
+ * for its timeouts. So an eighth of the slots is reserved: an operation may take one of those only
+ * if it is not a retry, and its resource holds no other slot.
  *
  * <p>See {@code docs/design/scheduler.md#slots-for-operations}.
  */

@@ -3,14 +3,14 @@ package io.pacekeeper.core.controller.state;
 import io.pacekeeper.core.document.FencingHints;
 
 /**
- * Tracks since which transaction the cluster has always had at least one node with a valid lease.
- * Fencing uses this to tell the loss of one node from an outage that hit all nodes.
+ * Tracks how far back the cluster has always had at least one node with a valid lease. This
+ * unbroken period is the <em>chain</em>, and its start is a transaction number of the store.
+ * Fencing uses the chain to tell the loss of one node from an outage that hit all nodes.
  *
- * <p>A node knows the answer for its own renewals, and adopts the earlier value of another node
- * whose renewals overlap its own. An outage that ends all leases breaks the chain, as a power cut
- * does. A node with peers keeps running through an outage, so it never begins a new chain. Each
- * node publishes the value in its lease as {@code heldSince}, so the value changes with the first
- * renewal after a gap.
+ * <p>Each node publishes the start of the chain in its lease, as {@code heldSince}. A node begins
+ * with its own first renewal, and adopts an earlier start from any node whose renewals overlap its
+ * own. If all leases end, as in a power cut, the next renewal begins a new chain. A node with peers
+ * keeps its lease through an outage of the store, so its chain continues.
  *
  * <p>See {@code docs/design/fencing.md#after-an-outage}.
  */

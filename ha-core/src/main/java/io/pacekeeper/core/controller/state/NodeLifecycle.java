@@ -130,8 +130,9 @@ public final class NodeLifecycle {
   }
 
   /**
-   * Changes the phase. An illegal transition is a bug, and is reported first. If the report does
-   * not throw, the phase changes all the same, because the caller goes on as if it had.
+   * Changes the phase. An illegal transition is a bug, and is first passed to {@code
+   * onIllegalTransition}. Unless that callback throws, the phase changes anyway, because the caller
+   * continues on the assumption that it has changed.
    */
   public void enter(Phase next) {
     if (!TRANSITIONS.getOrDefault(phase, Set.of()).contains(next)) {

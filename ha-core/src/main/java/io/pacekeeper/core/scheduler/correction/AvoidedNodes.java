@@ -19,12 +19,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Lets a service return to a node that it avoids, if the avoidance keeps another resource down. A
- * service avoids a node on which its start has failed repeatedly.
+ * A service avoids a node on which its start has failed repeatedly. This class lets the service
+ * return to such a node if staying away keeps another resource from running.
  *
- * <p>Groups, colocations and capacities can all make one service keep another down. So this class
- * asks the policy engine whether more instances would be placed or promoted without the avoidances,
- * and finds the responsible ones by binary search.
+ * <p>That can happen through groups, colocations or capacities. So this class asks the policy
+ * engine whether more instances would be placed or promoted if no node were avoided. If so, a
+ * binary search finds which avoidances to lift.
  */
 final class AvoidedNodes {
 

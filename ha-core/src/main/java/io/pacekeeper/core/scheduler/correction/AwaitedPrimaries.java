@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Delays the promotion after all instances of a service were down, until the instance on the last
- * primary's node has started. A switchover, or a location of INFINITY, overrides this wait.
- * Meanwhile a resource that the primary must run beside, such as its IP address, may run only on
- * the awaited node, because the primary would follow it to any other.
+ * After all instances of a service were down, delays the promotion until the instance on the last
+ * primary's node has started, because that node has the newest data. A switchover, or a location
+ * constraint with a score of INFINITY, overrides this wait.
+ *
+ * <p>During the wait, a resource that the primary must run beside, such as its IP address, may run
+ * only on the awaited node. If it started elsewhere, the primary would have to follow it.
  *
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  */

@@ -16,8 +16,9 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Finds the blocked starts and the restarts of clones in a decision of the policy engine, and has
- * the engine decide again with that {@link Hindsight}.
+ * Improves the policy engine's plan for clones. The engine notices too late that the start of an
+ * instance is blocked, or that a primary has to restart. This class finds such cases in a decision,
+ * and runs the engine again with these facts given in advance, as {@link Hindsight}.
  */
 final class CloneCorrections {
   private CloneCorrections() {}

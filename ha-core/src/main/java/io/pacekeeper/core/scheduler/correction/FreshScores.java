@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class FreshScores {
   /**
-   * A promotion does not wait for health checks with a longer interval. This equals the longest
-   * backoff of a retry.
+   * The longest interval of health checks for which a promotion waits to get new scores. It equals
+   * the longest backoff of a retry.
    */
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(30);
 
-  /** The extra time allowed for the demotion, for the health check itself, and for its report. */
+  /** Added to the wait, to allow for the primary's demotion, the health check and its report. */
   private static final Duration MARGIN = Duration.ofSeconds(2);
 
   private FreshScores() {}
@@ -40,8 +40,8 @@ final class FreshScores {
             .max(Comparator.naturalOrder())
             .map(MARGIN::plus)
             .orElse(Duration.ZERO);
-    // The failure's time comes from another host's clock. With abs(), a wrong clock can at most
-    // double the wait.
+    // The time of the failure comes from another host's clock, and so may lie in the future. abs()
+    // limits the wait to twice its normal length in that case.
     return failed != null && Duration.between(failed, now).abs().compareTo(wait) < 0
         ? failed.plus(wait)
         : null;

@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prevents endless moves. If successive decisions would form a cycle, this correction pins the
- * instances in the cycle to their nodes, and has the policy engine place the other resources again.
- * {@code move-limit} ends any cycle that this misses.
+ * Prevents endless moves. If successive decisions would move instances in a cycle, this class pins
+ * those instances to their nodes, and has the policy engine place the other resources again. If a
+ * cycle goes undetected, the {@code move-limit} setting ends it.
  *
- * <p>An instance is first pinned by a score of {@code INFINITY}, which keeps mandatory constraints
- * in effect. If the cycle remains, that instance becomes unmanaged, unless a prerequisite has to
- * stop. Pins apply to single instances, so that the stopped instances of the same resource can
- * still start.
+ * <p>An instance is first pinned with a score of {@code INFINITY}, which mandatory constraints can
+ * still override. If the cycle remains, the instance is treated as unmanaged, so that the engine
+ * leaves it alone. That is not done if a resource that the instance needs has to stop. Only single
+ * instances are pinned, so the stopped instances of the same resource can still start.
  */
 final class OscillationCorrection implements Correction {
   /** The decision before any instance was fixed. */

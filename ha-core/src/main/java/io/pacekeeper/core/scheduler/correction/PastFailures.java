@@ -15,12 +15,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The earlier failures that keep a running replica from being promoted for up to a day: its node
- * has given up the primary role, or a resource that the primary needs, such as its IP address, has
- * failed there. Once the primary's node is gone, these failures only break ties, because promoting
- * a replica that is behind would lose writes.
+ * The earlier failures on a node that normally keep its running replica from being promoted, for up
+ * to a day. Either the node has given up the primary role, or a resource that the primary needs,
+ * such as its IP address, has failed there.
  *
- * @param lostToken the fencing token of the promotion on the node that is gone
+ * <p>If the primary's node is gone, these failures only decide between replicas with equal scores.
+ * Otherwise a replica that is behind could be promoted, which would lose writes.
+ *
+ * @param lostToken the fencing token of the primary whose node is gone
  */
 record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
 
@@ -32,8 +34,8 @@ record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
 
   /**
    * Returns whether all resources that the primary needs could start on this replica's node now. A
-   * resource whose start has failed gets one more attempt, if that start came before the lost
-   * primary's promotion.
+   * resource that has failed to start there gets one more attempt, but only if that failure is
+   * older than the promotion of the primary that is now gone.
    */
   boolean areOver(Copy copy) {
     return leaders().map(index.nodes.get(copy.node())::resource).allMatch(this::isOver);

@@ -18,16 +18,19 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Retries a resource that has no node left, by lifting a ban that a failed start has caused.
+ * Retries a resource that has no node left to run on. A failed start bans the resource from its
+ * node, and this class lifts one such ban.
  *
- * <p>An instance waits until its backoff is over on all nodes, so that a large cluster tries no
- * more often than a small one. Then the node that was tried longest ago comes first. If all bans
- * were lifted at once, the preferred nodes would get every attempt. So if only one of N nodes
- * recovers, the resource may stay down for N times 30 s, but no longer than that node's ban lasts.
+ * <p>The instance first waits until its backoff is over on all nodes, so that a large cluster
+ * retries no more often than a small one. Then the ban is lifted on the node that was tried longest
+ * ago. If all bans were lifted at once, the preferred nodes would get every attempt. The price is
+ * that if only one of N nodes recovers, the resource may stay down for N times 30 s, or until that
+ * node's ban expires if that is sooner.
  *
- * <p>A retry that would stop a healthy resource or change a primary happens only when a node's ban
- * has expired. After two such retries on a node, it happens only once an hour, unless a first ban
- * on another node shows a new fault. Meanwhile the instance is retried in place.
+ * <p>Some retries would stop a healthy resource or change a primary. Such a retry waits until the
+ * node's ban has expired. Each node is tried twice in this way, and after that only once an hour,
+ * unless a first ban on another node shows that there is a new fault. In between, the instance is
+ * retried without moving it.
  *
  * <p>See {@code docs/design/failures.md#bans-that-expire} and {@code
  * docs/design/failures.md#limiting-the-damage-of-a-shared-fault}.

@@ -17,14 +17,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Delays a move that only improves a score until the affected jobs are idle. Nodes do not report
- * each run, so the DC orders a conditional stop. A node refuses that stop during a run, and reports
- * the run until it ends. A node of an older version stops the job unconditionally.
+ * Delays an optional move until the jobs that it affects are between runs. The DC does not know
+ * whether a job is in a run, because nodes do not report each run. So it orders a conditional stop.
+ * During a run, the node refuses that stop, and reports the run until it ends. A node of an older
+ * version stops the job unconditionally.
  *
- * <p>A move only improves a score if the job would stay with infinite stickiness, and no fewer
- * resources would then run. One trial of the policy engine checks that for groups, colocations,
- * ordering constraints and capacity alike. A move that a location of INFINITY demands is never
- * delayed.
+ * <p>A move is optional if it only improves a score. To test that, the policy engine decides again
+ * with infinite stickiness for the job. The move is optional if the job then stays, and at least as
+ * many resources run. This test covers groups, colocations, ordering constraints and capacity. A
+ * move that a location constraint of INFINITY demands is never delayed.
  */
 final class RunningJobs {
   private RunningJobs() {}

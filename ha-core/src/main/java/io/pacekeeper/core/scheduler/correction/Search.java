@@ -190,7 +190,7 @@ public final class Search {
   }
 
   /**
-   * Records that a correction delays an action until {@code end}, so the DC must decide again then.
+   * Records that an action is being delayed until {@code end}, so that the DC decides again then.
    */
   void waitsUntil(Instant end) {
     recheckAt = Claim.earlier(recheckAt, end);

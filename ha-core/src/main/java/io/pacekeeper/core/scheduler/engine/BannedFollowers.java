@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 /**
  * Finds the Java services that must run beside a primary or its IP address, but that failures have
  * banned from the primary's node. The policy engine would normally move the primary for the sake of
- * such a service. The service is retried forever, so a fault on all nodes would move the primary
- * again and again. The colocations of these services therefore must not move any active resource.
+ * such a service. But the service is retried forever, so if it fails on every node, the primary
+ * would move again and again. The engine therefore must not move any active resource to satisfy the
+ * colocations of these services.
  */
 final class BannedFollowers {
   private final DecisionIndex decisionIndex;

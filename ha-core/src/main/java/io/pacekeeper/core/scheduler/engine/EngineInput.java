@@ -355,9 +355,10 @@ public final class EngineInput {
   }
 
   /**
-   * Bans a group member from the nodes from which the group's earlier members are banned. The
-   * target of the member's colocation sees only this member's scores, so in Pacemaker the target
-   * could go to a node where the group cannot run.
+   * Copies the bans of a group's earlier members to member {@code r}. If {@code r} is colocated
+   * with another resource, the engine places that resource by looking only at the scores of {@code
+   * r}. Without the copied bans it could, as in Pacemaker, choose a node where the group cannot
+   * run.
    */
   private void addBansOfEarlierMembers(int r) {
     for (int member : decisionIndex.earlierMembers(r)) {

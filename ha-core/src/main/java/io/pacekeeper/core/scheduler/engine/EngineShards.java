@@ -41,14 +41,15 @@ import org.jspecify.annotations.Nullable;
  * administrators' requests for single shards. The engine's input cannot express these, so this
  * class sets them in the engine's working set.
  *
- * <p>Only shards are balanced. Balancing other numbered clones would move their instances during an
- * upgrade of Pacekeeper. Balancing pauses while a shard cannot start, because the cause is usually
- * shared, and each further move would lose another shard.
+ * <p>Shards are balanced, which means moved to even out their number on each node. Other clones
+ * with numbered instances are not, so that an upgrade of Pacekeeper does not move their instances.
+ * Balancing pauses while a shard cannot start, because the cause is usually shared, and each
+ * further move would lose another shard.
  */
 public record EngineShards(DecisionIndex decisionIndex, ReportedResources reported) {
   /**
-   * At most one in this many shards moves at a time, so any imbalance ends within this many rounds.
-   * {@code batch-limit} can lower that share.
+   * The most steps in which a service's shards are balanced. Each step moves at most a tenth of the
+   * shards, rounded up. A low {@code batch-limit} can make the steps smaller and more numerous.
    */
   private static final int ROUNDS = 10;
 

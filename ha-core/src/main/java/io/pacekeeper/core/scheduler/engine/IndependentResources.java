@@ -26,9 +26,9 @@ import java.util.Map;
  * changed. {@link ShortcutTerms} lists the settings that the fast path allows. A service that stays
  * on its node with {@linkplain OwnJobs its own jobs} counts as simple too.
  *
- * <p>The result equals the engine's. A simple resource affects others only through the number of
- * resources on its node, so this class adds it to that number at the point where the engine would
- * have placed it.
+ * <p>The result equals the engine's. A simple resource affects others only by adding to its node's
+ * count of resources. So this class raises that count at the moment when the engine would have
+ * placed the resource.
  */
 final class IndependentResources {
   private final DecisionIndex decisionIndex;
@@ -101,7 +101,8 @@ final class IndependentResources {
   }
 
   /**
-   * Puts a service and its own jobs on the fast path, if they all run and stay on the same node.
+   * Puts a service and the jobs that it declares on the fast path, if they all run on the same node
+   * and stay there.
    */
   private void chooseWithJobs(int service, KeptStickiness kept) {
     List<Integer> jobs = OwnJobs.of(service, decisionIndex);

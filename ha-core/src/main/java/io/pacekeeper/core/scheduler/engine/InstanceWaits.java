@@ -26,9 +26,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Removes needless waits for one instance of a clone while another instance keeps running. The
- * policy engine orders actions after a clone as a whole, so one slow or failing instance would
- * delay all dependents.
+ * Lets an action go ahead without waiting for one instance of a clone, if another instance keeps
+ * running. The policy engine makes an action that depends on a clone wait for all its instances, so
+ * one slow or failing instance would delay every dependent resource.
  *
  * <p>See {@code docs/design/scheduler.md#what-a-step-waits-for}.
  */

@@ -56,8 +56,9 @@ final class KeptStickiness {
     if (!(resource instanceof WorkingPrimitive primitive) || !primitive.runningOn().isEmpty()) {
       return;
     }
-    // Give the stickiness to a group's first member, which decides the group's node. In an
-    // anonymous clone, every stopped instance gets it, because the instances are interchangeable.
+    // In a group, give the stickiness to the first member, which decides the group's node. In a
+    // clone whose instances have no numbers, give it to every stopped instance, because they are
+    // interchangeable.
     WorkingPrimitive lead =
         primitive.parent() instanceof WorkingGroup group ? group.children().get(0) : primitive;
     int r = decisionIndex.ofEngine(primitive.definition().id());

@@ -117,9 +117,9 @@ final class KnownNodes {
       Integer score = place.promotion().score();
       boolean isJava = decisionIndex.resources.get(r).agent() == null;
       if (score != null && score < 0 && (isJava || decisionIndex.groupOf(r) != null)) {
-        // Turn a negative score into -INFINITY, because the engine adds the scores of constraints
-        // and groups, which must not outweigh the service's refusal to be promoted. Otherwise the
-        // DC would keep ordering a promotion that the node drops each time. An external agent
+        // A negative score means that the service refuses to be promoted. Make it -INFINITY, so
+        // that the scores that the engine adds for constraints and groups cannot outweigh it.
+        // Otherwise the DC would keep ordering a promotion that the node ignores. An external agent
         // outside a group keeps its score, as in Pacemaker.
         score = -Score.INFINITY;
       }

@@ -9,9 +9,9 @@ import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import java.util.List;
 
 /**
- * Finds the services whose only constraints are those with the jobs that they declare. These jobs
- * do not influence where the service runs, so the policy engine has nothing to decide as long as
- * they all stay on one node.
+ * Finds the services whose only constraints tie them to the jobs that they declare themselves.
+ * These jobs do not influence where the service runs, so the policy engine has nothing to decide as
+ * long as the service and its jobs stay on one node.
  */
 final class OwnJobs {
   private OwnJobs() {}

@@ -20,8 +20,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Makes a start wait only for the stops whose capacity it needs, choosing the quickest stops first.
- * Like Pacemaker, the policy engine would make the start wait for all stops on its node.
+ * Decides which stops a start has to wait for, so that its node has enough free capacity. The start
+ * waits only for as many stops as it needs, and the quickest stops are chosen first. Like
+ * Pacemaker, the policy engine would make the start wait for all stops on its node.
  *
  * <p>See {@code docs/design/scheduler.md#what-a-step-waits-for}.
  */

@@ -22,12 +22,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides which steps wait for the stop of a job, which lasts until the job's run has ended. In a
- * planned move, all other stops wait for the job, so that no service is down meanwhile. In a
- * recovery from a failure, nothing waits for the job.
+ * Decides which actions wait for a job to stop. A job's stop can take long, because it lasts until
+ * the current run has ended. In a planned move, all other stops wait for the job, so that no
+ * service is down meanwhile. In a recovery from a failure, nothing waits for the job.
  *
- * <p>In a recovery, the failed service's dependents also get their stop orders at once. If they
- * restarted only after the run, they could keep using state from the failed service for hours.
+ * <p>In a recovery, the resources that depend on the failed service are also told to stop at once.
+ * If they restarted only after the job's run, they could keep using state from the failed service
+ * for hours.
  *
  * <p>See {@code docs/design/scheduler.md#runs-of-jobs}.
  */
@@ -317,8 +318,8 @@ public final class RunWaits {
 
   /**
    * Returns whether a resource has just been added to a running group, as by a new release. Such a
-   * member does not count as lost, because a recovery would stop the group's services in the middle
-   * of a job's run.
+   * member is not running yet, but must not be taken for a failed one. A recovery from a failure
+   * would stop the group's services without waiting for a job's run to end.
    */
   private boolean isAdded(int r) {
     List<Integer> group = decisionIndex.groupOf(r);

@@ -16,10 +16,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records how many instances the policy engine puts on each node in each turn. A turn is the
- * placement of one resource, group or clone. Among nodes with equal scores, the engine chooses the
- * one with the fewest instances so far. So a decision about a part of the cluster matches that
- * about the whole cluster only if it also counts the turns of the resources outside the part.
+ * Lets a decision about a part of the cluster break ties as a decision about the whole would. The
+ * policy engine places one resource, group or clone after the other, and each such placement is
+ * called a turn. Among nodes with equal scores, the engine chooses the one with the fewest
+ * instances so far. So this class records how many instances each turn has put on each node, and
+ * supplies these counts for the resources outside the part.
  */
 public final class TurnCounts {
   /**
@@ -29,7 +30,10 @@ public final class TurnCounts {
 
   private final int[][] counts;
 
-  /** A Fenwick tree over {@code counts}, which gives the sum of all earlier turns in O(log n). */
+  /**
+   * A Fenwick tree over {@code counts}. It tells in O(log n) how many instances each node has got
+   * before a given position in the order of placement.
+   */
   private final int[][] sums;
 
   /**
@@ -88,8 +92,9 @@ public final class TurnCounts {
   }
 
   /**
-   * Records how many instances one call of the engine puts on each node in each turn. In that call,
-   * equal scores are decided by the order of the nodes instead of their load.
+   * Records how many instances of each resource, group or clone one call of the engine puts on each
+   * node. During that call, the engine chooses among nodes with equal scores by their order instead
+   * of their load.
    */
   public static final class Recording implements Consumer<WorkingSet> {
     private final DecisionIndex decisionIndex;

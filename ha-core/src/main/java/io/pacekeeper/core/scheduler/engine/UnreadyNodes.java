@@ -16,12 +16,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Tells the policy engine on which nodes a resource would wait long for a clone that it must start
- * after. On such a node, the clone's instance has failed to start, or restarts only after the slow
- * stop of another resource. The engine then prefers other nodes. This is a preference and not a
- * ban, because a ban would also move colocated resources.
+ * Steers a resource that must start after a clone away from nodes where it would wait long for the
+ * clone's instance. That is so if the instance there has failed to start, or can restart only after
+ * the slow stop of another resource. The policy engine then prefers other nodes. A ban is not used,
+ * because it would also move colocated resources.
  *
- * <p>While the clone's instance waits for any stop, no dependent moves to its node from another.
+ * <p>If the instance waits only for quick stops, the resources that depend on it may stay on its
+ * node, but none moves there from another node.
  */
 record UnreadyNodes(DecisionIndex decisionIndex, ReportedResources reported) {
   void applyTo(WorkingSet working) {

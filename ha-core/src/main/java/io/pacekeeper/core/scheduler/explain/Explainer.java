@@ -41,8 +41,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains the scheduler's decision about one resource. The score that an explanation advises for
- * another node is calculated but not simulated, so it is sometimes a little too low.
+ * Explains the scheduler's decision about one resource. An explanation may suggest the score that
+ * would move the resource to another node. That score is not checked by running the scheduler, so
+ * it can be a little too low.
  */
 public final class Explainer {
   private static final String LEFT_ALONE = "left alone here";

@@ -14,14 +14,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources whose probe has failed on some node, so that they may be running there unseen. They
- * are never started or promoted. They are not stopped or demoted either, unless a ticket or a
- * target role demands that, directly or through a resource that they need. Without that exception,
- * one broken host would keep a site active after its ticket was revoked.
+ * The resources whose probe has failed on some node. A probe is the check of whether a resource is
+ * already running, so these resources may be running there unseen.
  *
- * <p>A failed probe does not ban the node, and does not attract colocated resources. It also does
- * not count as an active instance for {@code multiple-active} or for a revoked ticket, although
- * older versions count it for tickets.
+ * <p>They are never started or promoted, and normally not stopped or demoted. The exception is a
+ * stop or demotion that a ticket or a target role demands, directly or through a resource that they
+ * need. Otherwise one broken host would keep a site active after its ticket was revoked.
+ *
+ * <p>A failed probe does not ban the node, and does not attract colocated resources. Nor does it
+ * count as an active instance for {@code multiple-active} or for a revoked ticket. Older versions
+ * do count it for tickets.
  */
 public final class BlockedResources {
   private final DecisionIndex decisionIndex;

@@ -14,12 +14,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Chooses the node on which the policy engine assumes a resource to run, if the resource could be
- * running but is not known to run anywhere. If the resource has only not been probed yet, that node
- * is a guess, which must not move other resources. For example, if a maintenance ends before a
- * database has been probed, its colocated IP address stays in place until the probe has answered.
+ * Chooses a node for each resource that could be running, but is not known to run anywhere. The
+ * policy engine then assumes that the resource runs on that node.
  *
- * <p>A clone may get {@link SupposedInstances} instead, or in addition to its known instances.
+ * <p>If the resource has simply not been probed (checked) yet, the node is only a guess, and must
+ * not cause other resources to move. For example, a maintenance ends before a database has been
+ * probed. The database's colocated IP address then stays in place until the probe has answered.
+ *
+ * <p>For a clone, {@link SupposedInstances} may be assumed instead, also in addition to its known
+ * instances.
  */
 public final class SupposedPlaces {
   private final DecisionIndex decisionIndex;

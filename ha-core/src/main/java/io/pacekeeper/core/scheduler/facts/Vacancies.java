@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
- * Counts the primaries that a service has lost because their nodes are gone: the nodes are leaving,
- * in standby or lost, or have a new JVM. A vacancy is filled as soon as the next promotion is
- * ordered.
+ * Counts the primaries that a service has lost because their nodes are gone. A node counts as gone
+ * if it is leaving, in standby or lost, or if its JVM has restarted. A primary stops counting as
+ * missing as soon as the promotion of its successor is ordered.
  *
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  *
  * @param count how many primaries are missing for that reason
  * @param lostToken the fencing token of the newest promotion among the missing primaries, or 0
- * @param holders the nodes of the last primaries that are not gone
+ * @param holders the nodes that last had a primary and are not gone
  * @param awaited the last primaries whose instances have to start before any promotion, because all
  *     instances were down
  */
@@ -85,9 +85,10 @@ public record Vacancies(
   }
 
   /**
-   * Returns whether the wait for the last primary's instance is over. It is over once the instance
-   * has started, even if it has failed since. It is also over if the instance fails to start in the
-   * JVM in which it was the primary, because the rules for a failing primary then apply.
+   * Returns whether a promotion can stop waiting for the last primary's instance. Normally the wait
+   * ends once the instance has started, even if it has failed since. The wait also ends if the
+   * instance fails to start and its JVM has not restarted since it was the primary. It is then
+   * treated like any other failing primary.
    */
   private static boolean hasAnswered(Copy copy) {
     return copy.isStarted() || (copy.failsToStart() ? copy.token() > 0 : hasFailedAfresh(copy));
