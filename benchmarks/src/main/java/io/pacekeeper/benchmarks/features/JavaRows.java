@@ -1,0 +1,155 @@
+package io.pacekeeper.benchmarks.features;
+
+import static io.pacekeeper.benchmarks.features.Rows.expect;
+
+import com.google.common.base.Preconditions;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.admin.Change;
+import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.benchmarks.failover.Waits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.context.ApplicationContext;
+
+/** The calls of an application. */
+record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  void measure(Rows rows) {
+    reads(rows);
+    changes(rows, node.admin());
+    checkpoints(rows);
+    additions(rows, "one service", 1);
+    additions(rows, "as many services again", workload.size);
+  }
+
+  private void reads(Rows rows) {
+    ClusterAdmin admin = node.admin();
+    String service = workload.plain.get(0);
+    rows.reads(
+        "Java: status",
+        () -> Preconditions.checkState(node.status().resources().size() >= 4 * workload.size));
+    rows.reads("Java: explain", () -> expect(service, node.explain(service).summary()));
+    rows.reads(
+        "Java: locate each resource and group",
+        () -> {
+          workload.resources.forEach(one -> node.locate(one.id()).orElseThrow());
+          workload.groups.forEach(group -> node.locate(group).orElseThrow());
+        });
+    rows.reads(
+        "Java: preview of a standby", () -> expect("node1", admin.standby("node1").preview()));
+    rows.reads(
+        "Java: preview of a rebalance, 40 moves",
+        () -> expect("node3", admin.rebalance(40).preview()));
+    rows.reads(
+        "Java: read all checkpoints",
+        () -> Preconditions.checkState(admin.checkpoints().size() >= workload.size / 2));
+    PrometheusMeterRegistry registry = context.getBean(PrometheusMeterRegistry.class);
+    rows.reads("Prometheus scrape", () -> expect(service, registry.scrape()));
+    HealthEndpoint health = context.getBean(HealthEndpoint.class);
+    rows.reads("actuator's health", () -> expect("UP", health.health().getStatus()));
+  }
+
+  private void changes(Rows rows, ClusterAdmin admin) {
+    String service = workload.plain.get(0);
+    move(rows, "Java: move", service, admin::move);
+    move(rows, "Java: switchover", workload.primaries.get(0), admin::switchover);
+    rows.changes(
+        "Java: disable a group",
+        () -> {},
+        () -> make(admin.disable(workload.groups.get(0))),
+        () -> make(admin.enable(workload.groups.get(0))));
+    rows.changes("Java: restart", () -> make(admin.restart(service)));
+    rows.changes("Java: run a job", () -> admin.runJob(workload.jobs.get(0)).applyAndWait(TIMEOUT));
+    rows.changes(
+        "Java: set a property",
+        () -> {},
+        () -> make(admin.setProperty("cluster-delay", "70s")),
+        () -> make(admin.unsetProperty("cluster-delay")));
+  }
+
+  private void move(Rows rows, String row, String id, BiFunction<String, String, Change> move) {
+    AtomicReference<String> target = new AtomicReference<>();
+    rows.changes(
+        row,
+        () -> target.set(other(nodeOf(node, id))),
+        () -> make(move.apply(id, target.get())),
+        () -> {
+          expect(target.get(), nodeOf(node, id));
+          node.admin().clear(id).apply();
+        });
+  }
+
+  private static void make(Change change) {
+    Preconditions.checkState(change.applyAndWait(TIMEOUT).changed(), "nothing has changed");
+  }
+
+  /** Returns the node of a service, or of its primary. */
+  static String nodeOf(HaNode node, String id) {
+    return node.status().resources().stream()
+        .filter(one -> one.id().equals(id) || one.id().startsWith(id + ":"))
+        .flatMap(one -> one.active().stream())
+        .filter(one -> one.role() != Role.UNPROMOTED)
+        .findFirst()
+        .orElseThrow()
+        .node();
+  }
+
+  /** Leaves the last node empty for the rebalance. */
+  static String other(String node) {
+    return node.equals("node1") ? "node2" : "node1";
+  }
+
+  private void checkpoints(Rows rows) {
+    // The pause keeps the saves within the rate limit.
+    Rows.Action pause = () -> TimeUnit.MILLISECONDS.sleep(110);
+    rows.changes("Java: save a checkpoint", pause, () -> save(1), () -> {});
+    rows.changes(
+        "Java: save a checkpoint of each local shard",
+        pause,
+        () -> save(Long.MAX_VALUE),
+        () -> {});
+  }
+
+  private void save(long limit) throws Exception {
+    Map<String, String> values = Map.of("offset", "" + System.nanoTime());
+    CompletableFuture<?>[] saves =
+        workload.activeShards.values().stream()
+            .limit(limit)
+            .map(Activation::checkpoints)
+            .map(one -> one.saveAsync(values).toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new);
+    Preconditions.checkState(saves.length > 0, "no shard is active here");
+    CompletableFuture.allOf(saves).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  private void additions(Rows rows, String what, int count) {
+    List<String> ids = IntStream.range(0, count).mapToObj(i -> "added" + i).toList();
+    Rows.Action add =
+        () -> {
+          ids.forEach(id -> node.add(Workload.service(id).build()));
+          for (String id : ids) {
+            Preconditions.checkState(node.awaitActive(id, TIMEOUT), "%s is not active", id);
+          }
+        };
+    Rows.Action remove =
+        () -> {
+          ids.forEach(node::remove);
+          Waits.await(
+              "the cluster to drop the services",
+              () -> node.status().resources().stream().noneMatch(one -> one.id().startsWith("added")));
+        };
+    rows.changes("Java: add " + what, () -> {}, add, remove);
+    rows.changes("Java: remove " + what, add, remove, () -> {});
+  }
+}

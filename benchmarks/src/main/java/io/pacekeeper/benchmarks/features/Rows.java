@@ -1,0 +1,94 @@
+package io.pacekeeper.benchmarks.features;
+
+import com.google.common.base.Stopwatch;
+import io.pacekeeper.benchmarks.failover.Summary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Measures the rows that the options choose.
+ *
+ * @param settle waits until the cluster has carried out all changes
+ */
+record Rows(Options options, Action settle, Consumer<Figure> figures) {
+  private static final int MIN_MILLIS = 500;
+  private static final int MAX_MILLIS = 3000;
+
+  /** Something that throws unless it has succeeded. */
+  interface Action {
+    void run() throws Exception;
+  }
+
+  /**
+   * One cell of the table.
+   *
+   * @param millis is NaN if the row has failed
+   */
+  record Figure(String row, boolean reads, double millis) {}
+
+  boolean wants(String row) {
+    return options.rows().matcher(row).find();
+  }
+
+  void reads(String row, Action action) {
+    measure(row, true, () -> time(action));
+  }
+
+  /** Times an action that leaves the cluster ready for the same action. */
+  void changes(String row, Action action) {
+    changes(row, () -> {}, action, () -> {});
+  }
+
+  /** Times only the action between its preparation and what undoes it. */
+  void changes(String row, Action prepare, Action action, Action undo) {
+    measure(
+        row,
+        false,
+        () -> {
+          prepare.run();
+          try {
+            return time(action);
+          } finally {
+            undo.run();
+            settle.run();
+          }
+        });
+  }
+
+  static double time(Action action) throws Exception {
+    long begun = System.nanoTime();
+    action.run();
+    return (System.nanoTime() - begun) / 1e6;
+  }
+
+  private void measure(String row, boolean reads, Callable<Double> trial) {
+    if (!wants(row)) {
+      return;
+    }
+    List<Double> times = new ArrayList<>();
+    Stopwatch watch = Stopwatch.createStarted();
+    try {
+      do {
+        times.add(trial.call());
+      } while (watch.elapsed(TimeUnit.MILLISECONDS)
+          < (times.size() < options.repetitions() ? MAX_MILLIS : MIN_MILLIS));
+      figures.accept(new Figure(row, reads, Summary.of(times).median()));
+    } catch (Exception | AssertionError e) {
+      System.err.println(row + " has failed: " + e);
+      figures.accept(new Figure(row, reads, Double.NaN));
+    }
+  }
+
+  /** Returns an answer, or throws if it lacks this text. */
+  static String expect(String text, Object answer) {
+    String all = String.valueOf(answer);
+    if (!all.contains(text)) {
+      throw new IllegalStateException(
+          "'%s' is missing in: %s".formatted(text, all.substring(0, Math.min(all.length(), 2000))));
+    }
+    return all;
+  }
+}
