@@ -12,6 +12,7 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -68,11 +69,21 @@ public class Application {
     Runtime.getRuntime().halt(0);
   }
 
+  /** Pauses between its looks, because each status takes the processors from the nodes. */
+  private static void settle(Workload workload, HaNode node) throws Exception {
+    Waits.await(
+        "everything to be active",
+        () -> {
+          boolean complete = workload.isComplete(node.status());
+          TimeUnit.MILLISECONDS.sleep(complete ? 0 : workload.size);
+          return complete;
+        });
+  }
+
   private static void serve(
       Options options, Workload workload, ConfigurableApplicationContext context, HaNode node)
       throws Exception {
-    Rows.Action settle =
-        () -> Waits.await("everything to be active", () -> workload.isComplete(node.status()));
+    Rows.Action settle = () -> settle(workload, node);
     BufferedReader input = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = input.readLine(); line != null; line = input.readLine()) {
       if (line.equals(SETTLE)) {

@@ -10,6 +10,13 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.benchmarks.failover.Waits;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ServiceLocation;
+import io.pacekeeper.postgresql.PostgresCluster;
+import io.pacekeeper.zookeeper.ZooKeeperCluster;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.springframework.core.env.Environment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,12 +47,7 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
         "Java: status",
         () -> Preconditions.checkState(node.status().resources().size() >= 4 * workload.size));
     rows.reads("Java: explain", () -> expect(service, node.explain(service).summary()));
-    rows.reads(
-        "Java: locate each resource and group",
-        () -> {
-          workload.resources.forEach(one -> node.locate(one.id()).orElseThrow());
-          workload.groups.forEach(group -> node.locate(group).orElseThrow());
-        });
+    locations(rows);
     rows.reads(
         "Java: preview of a standby", () -> expect("node1", admin.standby("node1").preview()));
     rows.reads(
@@ -58,6 +60,35 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
     rows.reads("Prometheus scrape", () -> expect(service, registry.scrape()));
     HealthEndpoint health = context.getBean(HealthEndpoint.class);
     rows.reads("actuator's health", () -> expect("UP", health.health().getStatus()));
+  }
+
+  /** A client asks the same for each of its listeners after a change. */
+  private void locations(Rows rows) {
+    Environment settings = context.getEnvironment();
+    String url = settings.getProperty("pacekeeper.store");
+    String user = settings.getRequiredProperty("pacekeeper.user");
+    char[] password = Site.PASSWORD.toCharArray();
+    if (url == null) {
+      try (ZooKeeperCluster client =
+          ZooKeeperCluster.builder(settings.getRequiredProperty("pacekeeper.servers"))
+              .cluster(Site.CLUSTER)
+              .credentials(user, password)
+              .connect()) {
+        locations(rows, client::locate);
+      }
+    } else {
+      try (PostgresCluster client = PostgresCluster.connect(url, Site.CLUSTER, user, password)) {
+        locations(rows, client::locate);
+      }
+    }
+  }
+
+  private void locations(Rows rows, Function<String, ServiceLocation> locate) {
+    rows.reads(
+        "Java: a client locates each resource and group",
+        () ->
+            Stream.concat(workload.resources.stream().map(Resource::id), workload.groups.stream())
+                .forEach(id -> locate.apply(id).active().orElseThrow()));
   }
 
   private void changes(Rows rows, ClusterAdmin admin) {
