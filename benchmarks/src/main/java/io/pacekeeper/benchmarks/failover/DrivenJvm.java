@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -101,7 +102,11 @@ public final class DrivenJvm implements AutoCloseable {
 
   /** Returns the next line. */
   String hear() throws InterruptedException {
-    String line = lines.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    return hear(Duration.ofSeconds(TIMEOUT_SECONDS));
+  }
+
+  private String hear(Duration timeout) throws InterruptedException {
+    String line = lines.poll(timeout.toNanos(), TimeUnit.NANOSECONDS);
     if (line == null) {
       throw new IllegalStateException(
           name + (process.isAlive() ? " says nothing" : " ended, with " + process.exitValue()));
@@ -111,7 +116,12 @@ public final class DrivenJvm implements AutoCloseable {
 
   /** Returns the words of the next line, which has to begin with this one. */
   public List<String> hear(String first) throws InterruptedException {
-    String line = hear();
+    return hear(first, Duration.ofSeconds(TIMEOUT_SECONDS));
+  }
+
+  /** The same for an answer that may take longer. */
+  public List<String> hear(String first, Duration timeout) throws InterruptedException {
+    String line = hear(timeout);
     List<String> words = List.of(line.split(" "));
     if (!words.get(0).equals(first)) {
       throw new IllegalStateException(name + " should say " + first + ", but says: " + line);

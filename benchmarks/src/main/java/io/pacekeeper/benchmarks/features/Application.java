@@ -2,14 +2,15 @@ package io.pacekeeper.benchmarks.features;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.Preconditions;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.benchmarks.failover.Waits;
 import io.pacekeeper.micrometer.PacekeeperMetrics;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +34,9 @@ public class Application {
 
   /** Answers with each figure of {@link JavaRows}, and then with nothing. */
   static final String MEASURE = "measure";
+
+  /** How long the cluster may take to settle, and a row to end. */
+  static final Duration PATIENCE = Duration.ofMinutes(5);
 
   @Bean
   PrometheusMeterRegistry registry(PacekeeperMetrics metrics) {
@@ -71,13 +75,11 @@ public class Application {
 
   /** Pauses between its looks, because each status takes the processors from the nodes. */
   private static void settle(Workload workload, HaNode node) throws Exception {
-    Waits.await(
-        "everything to be active",
-        () -> {
-          boolean complete = workload.isComplete(node.status());
-          TimeUnit.MILLISECONDS.sleep(complete ? 0 : workload.size);
-          return complete;
-        });
+    long end = System.nanoTime() + PATIENCE.toNanos();
+    while (!workload.isComplete(node.status())) {
+      Preconditions.checkState(System.nanoTime() - end < 0, "not everything becomes active");
+      TimeUnit.MILLISECONDS.sleep(20 + workload.size / 2);
+    }
   }
 
   private static void serve(

@@ -15,7 +15,8 @@ import java.util.function.Consumer;
  */
 record Rows(Options options, Action settle, Consumer<Figure> figures) {
   private static final int MIN_MILLIS = 500;
-  private static final int MAX_MILLIS = 3000;
+  private static final int MAX_READ_MILLIS = 2000;
+  private static final int MAX_CHANGE_MILLIS = 1000;
 
   /** Something that throws unless it has succeeded. */
   interface Action {
@@ -69,12 +70,13 @@ record Rows(Options options, Action settle, Consumer<Figure> figures) {
       return;
     }
     List<Double> times = new ArrayList<>();
+    int maxMillis = reads ? MAX_READ_MILLIS : MAX_CHANGE_MILLIS;
     Stopwatch watch = Stopwatch.createStarted();
     try {
       do {
         times.add(trial.call());
       } while (watch.elapsed(TimeUnit.MILLISECONDS)
-          < (times.size() < options.repetitions() ? MAX_MILLIS : MIN_MILLIS));
+          < (times.size() < options.repetitions() ? maxMillis : MIN_MILLIS));
       figures.accept(new Figure(row, reads, Summary.of(times).median()));
     } catch (Exception | AssertionError e) {
       System.err.println(row + " has failed: " + e);

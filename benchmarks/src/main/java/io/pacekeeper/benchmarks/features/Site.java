@@ -92,6 +92,7 @@ final class Site implements AutoCloseable {
             "--spring.main.banner-mode=off",
             "--spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
             "--db-scheduler.enabled=false",
+            "--pacekeeper.warmup=false",
             "--pacekeeper.cluster=" + CLUSTER,
             "--pacekeeper.node=" + name,
             (postgres == null ? "--pacekeeper.servers=" : "--pacekeeper.store=") + store,
@@ -116,16 +117,16 @@ final class Site implements AutoCloseable {
   private String ask(String line) throws InterruptedException {
     DrivenJvm jvm = Objects.requireNonNull(jvms.get("node1"));
     jvm.say(line);
-    return jvm.hear(Application.SAYS).get(1);
+    return jvm.hear(Application.SAYS, Application.PATIENCE).get(1);
   }
 
   /** Has the DC measure the calls of an application. */
   void measureJava(Consumer<Figure> figures) throws InterruptedException {
     DrivenJvm dc = Objects.requireNonNull(jvms.get(settle()));
     dc.say(Application.MEASURE);
-    for (List<String> words = dc.hear(Application.SAYS);
+    for (List<String> words = dc.hear(Application.SAYS, Application.PATIENCE);
         words.size() > 1;
-        words = dc.hear(Application.SAYS)) {
+        words = dc.hear(Application.SAYS, Application.PATIENCE)) {
       figures.accept(
           new Figure(
               String.join(" ", words.subList(3, words.size())),
