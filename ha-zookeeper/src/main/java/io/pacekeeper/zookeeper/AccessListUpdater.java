@@ -9,15 +9,14 @@ import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.store.BlockingLayer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
-import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
-import org.apache.zookeeper.data.Stat;
 
 /**
  * Rewrites the access lists of all znodes of a cluster. Lists that are already correct are left
@@ -106,13 +105,14 @@ final class AccessListUpdater {
   private void visit(AccessLists lists, Visit visit) {
     run(
         zooKeeper -> {
-          for (String path : ZKUtil.listSubTreeBFS(zooKeeper, paths.root())) {
+          Map<String, List<ACL>> present =
+              SubtreeAccess.read(zooKeeper, paths.root(), options.sessionTimeout());
+          for (Map.Entry<String, List<ACL>> one : present.entrySet()) {
+            String path = one.getKey();
             List<ACL> wanted = lists.of(paths, path);
-            if (wanted != null) {
+            if (wanted != null && !ClusterAccess.areSame(one.getValue(), wanted)) {
               try {
-                if (!ClusterAccess.areSame(zooKeeper.getACL(path, new Stat()), wanted)) {
-                  visit.differs(zooKeeper, path, wanted);
-                }
+                visit.differs(zooKeeper, path, wanted);
               } catch (KeeperException.NoNodeException gone) {
                 log.debug("{} was deleted meanwhile", path);
               }
