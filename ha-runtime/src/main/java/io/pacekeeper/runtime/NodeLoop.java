@@ -162,7 +162,7 @@ public final class NodeLoop {
     for (Input input = mailbox.peek();
         input != null && inputs.size() < MAX_AT_ONCE;
         input = mailbox.peek()) {
-      if (!inputs.isEmpty() && !(isFrequent(input) && isFrequent(inputs.get(0)))) {
+      if (!inputs.isEmpty() && !mayShareStep(inputs.get(0), input)) {
         break;
       }
       inputs.add(mailbox.remove());
@@ -173,6 +173,12 @@ public final class NodeLoop {
     return inputs;
   }
 
+  /** Removals stay among themselves, because an addition in the same step would hide one. */
+  private static boolean mayShareStep(Input first, Input next) {
+    return (isFrequent(first) && isFrequent(next))
+        || (first instanceof Input.ResourceRemoved && next instanceof Input.ResourceRemoved);
+  }
+
   private static boolean isFrequent(Input input) {
     return input instanceof Input.OperationReturned
         || input instanceof Input.OperationBegun
@@ -181,6 +187,8 @@ public final class NodeLoop {
         || input instanceof Input.Changed
         || input instanceof Input.Removed
         || input instanceof Input.FromPeer
+        || input instanceof Input.ServicePublished
+        || input instanceof Input.PromotionScoreSet
         || input instanceof Input.Save
         || input instanceof Input.OfJob
         || input instanceof Input.CheckpointsWanted

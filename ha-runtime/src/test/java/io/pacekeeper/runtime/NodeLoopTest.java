@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
@@ -83,6 +84,36 @@ class NodeLoopTest {
       }
 
       assertThat(List.of(loop.runOne(), loop.runOne())).containsExactly(true, false);
+    }
+  }
+
+  @Test
+  void servicesThatPublishAndScoreInTheirStartsShareAStep() throws Exception {
+    try (FakeStore store = new FakeStore();
+        ClusterLayer layer = store.layer()) {
+      NodeLoop loop = loop(layer, new FakeClock(), () -> {});
+      for (int service = 0; service < 300; service++) {
+        loop.post(new Input.ServicePublished("service" + service, 1, false, new TreeMap<>()));
+        loop.post(new Input.PromotionScoreSet("service" + service, 1, 1));
+        loop.post(new Input.OperationReturned(service, null));
+      }
+
+      assertThat(List.of(loop.runOne(), loop.runOne())).containsExactly(true, false);
+    }
+  }
+
+  @Test
+  void removalsShareAStepButNotWithAnAddition() throws Exception {
+    try (FakeStore store = new FakeStore();
+        ClusterLayer layer = store.layer()) {
+      NodeLoop loop = loop(layer, new FakeClock(), () -> {});
+      for (int service = 0; service < 300; service++) {
+        loop.post(new Input.ResourceRemoved("service" + service));
+      }
+      loop.post(new Input.ResourceAdded(ResourceDefinition.ofDefaults("service0")));
+
+      assertThat(List.of(loop.runOne(), loop.runOne(), loop.runOne()))
+          .containsExactly(true, true, false);
     }
   }
 
