@@ -1,14 +1,17 @@
 package io.pacekeeper.testkit.junit;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedHashMultimap;
+import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Sets;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.Clock;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +23,13 @@ final class ServiceRecord {
   private final Clock clock;
   private final long beginning;
   private final Deque<String> lines = new ArrayDeque<>();
-  private final List<Run> active = new ArrayList<>();
+
+  /** The active runs by the name of their subject. */
+  private final SetMultimap<String, Run> byName = LinkedHashMultimap.create();
+
+  /** The same by the id that stands for their subject. */
+  private final SetMultimap<String, Run> byId = LinkedHashMultimap.create();
+
   private final Map<String, String> doubles = new TreeMap<>();
   private final Deque<String> failures = new ArrayDeque<>();
   private @Nullable String note;
@@ -32,14 +41,9 @@ final class ServiceRecord {
    * @param replica whether this is a numbered instance that may be active beside its primary
    */
   record Subject(String name, boolean replica) {
-    /** Returns whether an id or the name of an instance stands for this subject. */
-    boolean isNamedBy(String other) {
-      return name.equals(other) || (!replica && InstanceName.resource(name).equals(other));
-    }
-
-    /** A deployment can give numbers to a service, which then excludes each of the numbers. */
-    boolean excludes(Subject other) {
-      return isNamedBy(other.name) || other.isNamedBy(name);
+    /** Returns the id of its service. For a replica, only its own name stands for it. */
+    String id() {
+      return replica ? name : InstanceName.resource(name);
     }
   }
 
@@ -76,14 +80,19 @@ final class ServiceRecord {
    */
   synchronized Run begin(Subject subject, String node, @Nullable String design) {
     Run begun = new Run(subject, node, time());
-    for (Run other : active) {
-      if (other.subject.excludes(subject)) {
-        String text = describe(other, begun);
-        doubles.putIfAbsent(subject.name(), design == null ? text : text + ". " + design);
-      }
+    // A deployment can give numbers to a service, which then excludes each of the numbers.
+    for (Run other : Iterables.concat(namedBy(subject.name()), byName.get(subject.id()))) {
+      String text = describe(other, begun);
+      doubles.putIfAbsent(subject.name(), design == null ? text : text + ". " + design);
     }
-    active.add(begun);
+    byName.put(subject.name(), begun);
+    byId.put(subject.id(), begun);
     return begun;
+  }
+
+  /** Returns the active runs for which an id or the name of an instance stands. */
+  private Set<Run> namedBy(String name) {
+    return Sets.union(byId.get(name), byName.get(name));
   }
 
   private static String describe(Run first, Run second) {
@@ -98,8 +107,7 @@ final class ServiceRecord {
   synchronized void works(String resource, String node, String hint) {
     if (!isActive(resource, node)) {
       String elsewhere =
-          active.stream()
-              .filter(run -> run.subject.isNamedBy(resource))
+          namedBy(resource).stream()
               .map(run -> ", while it was active on " + run.node)
               .findFirst()
               .orElse("");
@@ -111,8 +119,7 @@ final class ServiceRecord {
   }
 
   synchronized boolean isActive(String resource, String node) {
-    return active.stream()
-        .anyMatch(run -> run.subject.isNamedBy(resource) && run.node.equals(node));
+    return namedBy(resource).stream().anyMatch(run -> run.node.equals(node));
   }
 
   /**
@@ -134,7 +141,8 @@ final class ServiceRecord {
 
   /** It is not active any more. */
   synchronized void end(Run run) {
-    active.remove(run);
+    byName.remove(run.subject.name(), run);
+    byId.remove(run.subject.id(), run);
   }
 
   /** Something happened that must fail the test. */
