@@ -6,6 +6,7 @@ import io.pacekeeper.api.ServiceLocation;
 import io.pacekeeper.core.cib.EffectiveResources;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.membership.ServiceDirectory;
+import io.pacekeeper.core.controller.membership.ServiceIndex;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -25,17 +26,17 @@ import java.util.Set;
 public final class StoredLocations {
   /** What a client knows before its first read. */
   static final StoredLocations UNKNOWN =
-      new StoredLocations(new Effect.Located(List.of()), Set.of(), true);
+      new StoredLocations(new ServiceIndex(new Effect.Located(List.of())), Set.of(), true);
 
-  private final Effect.Located located;
+  private final ServiceIndex index;
 
   /** The nodes that are late with their leases, or cannot renew them any more. */
   private final Set<String> doubtful;
 
   private final boolean cutOff;
 
-  private StoredLocations(Effect.Located located, Set<String> doubtful, boolean cutOff) {
-    this.located = located;
+  private StoredLocations(ServiceIndex index, Set<String> doubtful, boolean cutOff) {
+    this.index = index;
     this.doubtful = doubtful;
     this.cutOff = cutOff;
   }
@@ -59,17 +60,18 @@ public final class StoredLocations {
         doubtful.add(stored.key().node());
       }
     }
-    return new StoredLocations(ServiceDirectory.of(documents, effective), doubtful, false);
+    return new StoredLocations(
+        new ServiceIndex(ServiceDirectory.of(documents, effective)), doubtful, false);
   }
 
   /** Returns the same for a client that no longer learns of changes. */
   StoredLocations cutOff() {
-    return new StoredLocations(located, doubtful, true);
+    return new StoredLocations(index, doubtful, true);
   }
 
   /** Returns where a resource, or the last member of a group, is active. */
   public ServiceLocation find(String resource) {
-    List<ActiveInstance> found = ServiceDirectory.find(located, resource);
+    List<ActiveInstance> found = index.find(resource);
     return new ServiceLocation(
         found, cutOff || found.stream().anyMatch(one -> doubtful.contains(one.node())));
   }

@@ -215,8 +215,16 @@ public final class ServiceDirectory {
    */
   public static List<ActiveInstance> find(Effect.Located located, String id) {
     String resource = GroupName.last(id, located.definitions());
-    List<ActiveInstance> found = new ArrayList<>();
-    located.instances().stream().filter(one -> one.resource().equals(resource)).forEach(found::add);
+    return find(
+        located,
+        resource,
+        located.instances().stream().filter(one -> one.resource().equals(resource)).toList());
+  }
+
+  /** The same for a resource that is no group, given its instances that have published. */
+  static List<ActiveInstance> find(
+      Effect.Located located, String resource, List<ActiveInstance> publishing) {
+    List<ActiveInstance> found = new ArrayList<>(publishing);
     Map<String, ReportDocument> reports = located.reports();
     if (reports == null) {
       return List.copyOf(found);
