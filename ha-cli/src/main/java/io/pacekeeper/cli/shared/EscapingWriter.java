@@ -70,12 +70,27 @@ public final class EscapingWriter extends PrintWriter {
       for (Map.Entry<String, String> mask : masks.entrySet()) {
         text = text.replace(mask.getKey(), mask.getValue());
       }
+      if (isPlain(text)) {
+        terminal.print(text);
+        return;
+      }
       StringBuilder shown = new StringBuilder(length);
       int from = 0;
       for (Matcher layout = LAYOUT.matcher(text); layout.find(); from = layout.end()) {
         shown.append(UserText.escaped(text.substring(from, layout.start()))).append(layout.group());
       }
       terminal.print(shown.append(UserText.escaped(text.substring(from))));
+    }
+
+    /** Nearly all output is plain, and the status of a large cluster has megabytes of it. */
+    private static boolean isPlain(String text) {
+      for (int at = 0; at < text.length(); at++) {
+        char next = text.charAt(at);
+        if ((next < ' ' || next > '~') && next != '\n') {
+          return false;
+        }
+      }
+      return true;
     }
 
     @Override
