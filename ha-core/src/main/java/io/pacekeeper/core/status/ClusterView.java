@@ -1,5 +1,6 @@
 package io.pacekeeper.core.status;
 
+import com.google.common.base.Suppliers;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.core.cib.Cib;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,23 +43,23 @@ import org.jspecify.annotations.Nullable;
  * unless the view is made with the times of the leases.
  */
 public final class ClusterView {
+  private final String stack;
   private final Cib cib;
-  private final ClusterStatus status;
   private final Instant now;
   private final DocumentSet documents;
-  private final @Nullable Instant nextWarning;
+
+  /** Made on demand, because a preview or a move looks at several views only to decide them. */
+  private final Supplier<Shown> shown;
+
+  private record Shown(ClusterStatus status, @Nullable Instant nextWarning) {}
 
   private ClusterView(
-      Cib cib,
-      ClusterStatus status,
-      Instant now,
-      DocumentSet documents,
-      @Nullable Instant nextWarning) {
-    this.nextWarning = nextWarning;
+      String stack, Cib cib, Instant now, DocumentSet documents, Supplier<Shown> shown) {
+    this.stack = stack;
     this.cib = cib;
-    this.status = status;
     this.now = now;
     this.documents = documents;
+    this.shown = Suppliers.memoize(shown::get);
   }
 
   /** Creates the view of a cluster in ZooKeeper. See {@link #of(String, Collection, Instant)}. */
@@ -98,13 +100,23 @@ public final class ClusterView {
       facts.put(node, reading.facts());
     }
     Cib cib = CibAssembly.assemble(effective, facts, now);
+    return new ClusterView(
+        stack,
+        cib,
+        now,
+        set,
+        () -> show(stack, new StatusAssembly(set, ages, config, effective, nodes, cib, now)));
+  }
+
+  private static Shown show(String stack, StatusAssembly assembly) {
+    DocumentSet set = assembly.documents();
+    Cib cib = assembly.cib();
+    Instant now = assembly.now();
     StandbyWarnings standbys =
         new StandbyWarnings(cib, set.get(DocumentKey.HISTORY, HistoryDocument.class), now);
     List<LostRuns.Run> lostRuns = LostRuns.of(set, cib, now);
-    Progress progress = new Progress(set, ages, config, cib, now);
-    ClusterStatus status =
-        new StatusAssembly(set, ages, config, effective, nodes, cib, now)
-            .assemble(stack, progress, standbys, lostRuns);
+    Progress progress = new Progress(set, assembly.ages(), assembly.config(), cib, now);
+    ClusterStatus status = assembly.assemble(stack, progress, standbys, lostRuns);
     Instant nextWarning =
         Stream.concat(
                 Stream.concat(
@@ -113,7 +125,7 @@ public final class ClusterView {
                 lostRuns.stream().map(LostRuns.Run::until))
             .min(Instant::compareTo)
             .orElse(null);
-    return new ClusterView(cib, status, now, set, nextWarning);
+    return new Shown(status, nextWarning);
   }
 
   /** Returns the information base that the scheduler would decide from. */
@@ -149,12 +161,12 @@ public final class ClusterView {
 
   /** Returns the status. */
   public ClusterStatus status() {
-    return status;
+    return shown.get().status();
   }
 
   /** Returns when the status changes although no document does, or null. */
   public @Nullable Instant nextWarning() {
-    return nextWarning;
+    return shown.get().nextWarning();
   }
 
   /** Returns what has happened, as far as the documents tell. */
@@ -216,7 +228,7 @@ public final class ClusterView {
                 before.created(),
                 changed,
                 null));
-    return of(status.stack(), all, now);
+    return of(stack, all, now);
   }
 
   /**
@@ -254,7 +266,7 @@ public final class ClusterView {
           InstanceName.resource(resource),
           held ? "the store went back to an earlier state" : "the DC cannot decide");
     }
-    OutageCauses causes = new OutageCauses(documents, config(), cib, status.instances(), now);
+    OutageCauses causes = new OutageCauses(documents, config(), cib, status().instances(), now);
     // A resource that is no longer declared can be explained, but has no definition.
     LeadingReasons reasons =
         cib.resources().containsKey(InstanceName.resource(resource))

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -61,16 +62,29 @@ class StatusCostTest {
     return threads.getCurrentThreadAllocatedBytes() - before;
   }
 
+  private static Runnable status(SampleDocuments documents) {
+    return () -> documents.view().status();
+  }
+
+  @Test
+  void aViewMakesItsStatusOnlyOnDemandAndOnce() {
+    SampleDocuments documents = lacking(1);
+    ClusterView view = documents.view();
+
+    assertThat(bytes(documents::view)).isLessThan(bytes(status(documents)) / 2);
+    assertThat(view.status()).isSameAs(view.status());
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 1000})
   void theCausesOfMissingResourcesCostOneDecision(int missing) {
     SampleDocuments documents = lacking(missing);
     Cib cib = documents.view().cib();
     long decision = bytes(() -> Scheduler.explain(cib, "r0", NOW));
-    long healthy = bytes(lacking(0)::view);
+    long healthy = bytes(status(lacking(0)));
 
     assertThat(documents.view().status().instances().get(0).cause()).startsWith("r0 is not active");
     assertThat(healthy).as("a healthy status, which decides nothing").isLessThan(decision);
-    assertThat(bytes(documents::view) - healthy).isLessThan(decision * 3 / 2);
+    assertThat(bytes(status(documents)) - healthy).isLessThan(decision * 3 / 2);
   }
 }
