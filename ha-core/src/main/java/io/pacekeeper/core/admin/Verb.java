@@ -73,7 +73,7 @@ public interface Verb {
    * the previewed change has not been made yet.
    */
   static List<String> transition(Cib cib, Instant now) {
-    return ClusterSimulation.of(cib, List.of(), now).transition().stream()
+    return ClusterSimulation.firstTransition(cib, now).stream()
         .map(line -> line.replace(ActionReasons.HIGHER_SCORE, HIGHER_THEN))
         .toList();
   }

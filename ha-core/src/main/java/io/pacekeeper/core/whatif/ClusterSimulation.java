@@ -48,6 +48,11 @@ public record ClusterSimulation(
     return new ClusterSimulation(changed.cib(), first, revised, text.toString(), complete);
   }
 
+  /** Returns the {@link #transition} of an unchanged cluster, without playing it through. */
+  public static List<String> firstTransition(Cib cib, Instant now) {
+    return SummaryLines.of(cib, Scheduler.inspect(cib, now));
+  }
+
   private static List<String> summaryLines(Cib cib, Inspection inspection) {
     List<String> lines = new ArrayList<>(SummaryLines.of(cib, inspection));
     Instant recheckAt = inspection.transition().recheckAt();
