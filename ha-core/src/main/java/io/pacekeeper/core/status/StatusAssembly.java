@@ -217,11 +217,15 @@ record StatusAssembly(
   private Map<String, List<Activity>> activities() {
     Map<String, List<Activity>> active = new HashMap<>();
     for (NodeState node : cib.nodes().values()) {
+      NodeReading reading = nodes.get(node.name());
+      Set<String> ordered = reading == null ? Set.of() : reading.unreportedStarts();
       node.resources()
           .forEach(
               (id, state) -> {
                 if (state.phase().isPossiblyActive()) {
-                  active.computeIfAbsent(id, r -> new ArrayList<>()).add(activity(node, id, state));
+                  active
+                      .computeIfAbsent(id, r -> new ArrayList<>())
+                      .add(activity(node, id, state, ordered.contains(id)));
                 }
               });
     }
@@ -313,9 +317,7 @@ record StatusAssembly(
     return definition != null && definition.isAnonymousClone() ? 0 : state.token();
   }
 
-  private Activity activity(NodeState node, String resource, ResourceState state) {
-    NodeReading reading = nodes.get(node.name());
-    boolean ordered = reading != null && reading.unreportedStarts().contains(resource);
+  private Activity activity(NodeState node, String resource, ResourceState state, boolean ordered) {
     Phase actual = state.outdated() ? Phase.STARTED : state.phase();
     ClusterStatus.Phase phase =
         ordered ? ClusterStatus.Phase.STARTING : ClusterStatus.Phase.valueOf(actual.name());

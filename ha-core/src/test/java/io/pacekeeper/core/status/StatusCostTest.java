@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.sun.management.ThreadMXBean;
+import io.pacekeeper.api.Operation;
+import io.pacekeeper.core.Fixtures;
+import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.DocumentKey;
@@ -82,6 +86,24 @@ class StatusCostTest {
     long decision = bytes(() -> Scheduler.inspect(cib, NOW));
 
     assertThat(bytes(() -> Verb.transition(cib, NOW))).isLessThan(decision * 11 / 10);
+  }
+
+  private static SampleDocuments starting(int count) {
+    OrderNumber next = SampleDocuments.CONSUMED.next();
+    List<String> ids = IDS.subList(0, count);
+    OrderedAction[] starts =
+        ids.stream()
+            .map(id -> Fixtures.orderedAction(next.token(), Operation.START, id, List.of(), ""))
+            .toArray(OrderedAction[]::new);
+    return SampleDocuments.of(ids.toArray(String[]::new))
+        .withNode("node1")
+        .with(DocumentKey.orders("node1"), SampleDocuments.orders("node1", next, starts));
+  }
+
+  @Test
+  void theStatusOfUnreportedStartsGrowsWithTheirNumber() {
+    assertThat(starting(100).resource("r7").state()).isEqualTo("Starting node1");
+    assertThat(bytes(status(starting(1000)))).isLessThan(15 * bytes(status(starting(100))));
   }
 
   @ParameterizedTest
