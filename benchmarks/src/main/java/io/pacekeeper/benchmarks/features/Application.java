@@ -68,7 +68,7 @@ public class Application {
     try {
       serve(options, workload, context, node);
     } catch (Exception e) {
-      e.printStackTrace();
+      System.err.println("the node ends: " + e);
     }
     Runtime.getRuntime().halt(0);
   }

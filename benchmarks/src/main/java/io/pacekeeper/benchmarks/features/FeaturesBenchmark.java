@@ -47,7 +47,8 @@ public final class FeaturesBenchmark {
         machine.sample();
         Consumer<Figure> figures =
             one -> {
-              System.err.printf("%s, %s: %s: %s%n", store, size, one.row(), Table.text(one.millis()));
+              System.err.printf(
+                  "%s, %s: %s: %s%n", store, size, one.row(), Table.text(one.millis()));
               table.add(store, size, one);
             };
         if (store.equals("testkit")) {

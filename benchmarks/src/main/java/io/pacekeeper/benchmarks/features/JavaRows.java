@@ -6,17 +6,14 @@ import com.google.common.base.Preconditions;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaNode;
+import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
+import io.pacekeeper.api.ServiceLocation;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.benchmarks.failover.Waits;
-import io.pacekeeper.api.Resource;
-import io.pacekeeper.api.ServiceLocation;
 import io.pacekeeper.postgresql.PostgresCluster;
 import io.pacekeeper.zookeeper.ZooKeeperCluster;
-import java.util.function.Function;
-import java.util.stream.Stream;
-import org.springframework.core.env.Environment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,9 +21,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.Environment;
 
 /** The calls of an application. */
 record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
@@ -146,10 +146,7 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
     Rows.Action pause = () -> TimeUnit.MILLISECONDS.sleep(110);
     rows.changes("Java: save a checkpoint", pause, () -> save(1), () -> {});
     rows.changes(
-        "Java: save a checkpoint of each local shard",
-        pause,
-        () -> save(Long.MAX_VALUE),
-        () -> {});
+        "Java: save a checkpoint of each local shard", pause, () -> save(Long.MAX_VALUE), () -> {});
   }
 
   private void save(long limit) throws Exception {
@@ -178,7 +175,9 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
           ids.forEach(node::remove);
           Waits.await(
               "the cluster to drop the services",
-              () -> node.status().resources().stream().noneMatch(one -> one.id().startsWith("added")));
+              () ->
+                  node.status().resources().stream()
+                      .noneMatch(one -> one.id().startsWith("added")));
         };
     rows.changes("Java: add " + what, () -> {}, add, remove);
     rows.changes("Java: remove " + what, add, remove, () -> {});

@@ -54,6 +54,7 @@ record Options(List<String> stores, List<Integer> sizes, Pattern rows, long seed
 
   /** Returns the arguments that tell a node what to measure. */
   List<String> forNode() {
-    return List.of("--rows", rows.pattern(), "--seed", "" + seed, "--repetitions", "" + repetitions);
+    return List.of(
+        "--rows", rows.pattern(), "--seed", "" + seed, "--repetitions", "" + repetitions);
   }
 }

@@ -24,10 +24,14 @@ record Pk(List<String> program, Path archives, Site site) {
         .environment()
         .putAll(
             Map.of(
-                "PACEKEEPER_STORE", site.store,
-                "PACEKEEPER_CLUSTER", Site.CLUSTER,
-                "PACEKEEPER_CREDENTIALS", site.user + ":" + Site.PASSWORD,
-                "PACEKEEPER_ARCHIVES", archives.toString()));
+                "PACEKEEPER_STORE",
+                site.store,
+                "PACEKEEPER_CLUSTER",
+                Site.CLUSTER,
+                "PACEKEEPER_CREDENTIALS",
+                site.user + ":" + Site.PASSWORD,
+                "PACEKEEPER_ARCHIVES",
+                archives.toString()));
     return builder;
   }
 
@@ -53,7 +57,8 @@ record Pk(List<String> program, Path archives, Site site) {
       String output = ended.output();
       throw new IllegalStateException(
           "pk %s has ended with %s: %s"
-              .formatted(line, ended.status(), output.substring(0, Math.min(output.length(), 2000))));
+              .formatted(
+                  line, ended.status(), output.substring(0, Math.min(output.length(), 2000))));
     }
     return Rows.expect(text, ended.output());
   }

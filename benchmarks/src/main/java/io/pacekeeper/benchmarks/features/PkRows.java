@@ -39,10 +39,12 @@ record PkRows(Pk pk, Rows rows, Workload workload) {
     String group = workload.groups.get(0);
     move("pk resource move", service, "");
     move("pk resource move --promoted", workload.primaries.get(0), " --promoted");
-    change("resource disable --wait", "resource disable --wait " + group, "resource enable " + group);
+    change(
+        "resource disable --wait", "resource disable --wait " + group, "resource enable " + group);
     change("resource ban --wait", "resource ban --wait " + service, "resource clear " + service);
     rows.changes("pk resource cleanup", () -> pk.run("resource cleanup", ""));
-    rows.changes("pk job run --wait", () -> pk.run("job run --wait=1m " + workload.jobs.get(0), ""));
+    rows.changes(
+        "pk job run --wait", () -> pk.run("job run --wait=1m " + workload.jobs.get(0), ""));
     change("property set", "property set cluster-delay=70s", "property unset cluster-delay");
     change(
         "constraint colocation add",
@@ -59,8 +61,7 @@ record PkRows(Pk pk, Rows rows, Workload workload) {
     rows.changes("pk host auth", () -> pk.run("host auth node1 node2 node3", "node3"));
     restores();
     // Each repetition of these changes the placement, so they come last.
-    rows.changes(
-        "pk rebalance, 1 move", () -> pk.run("rebalance --yes --max-moves 1", ""));
+    rows.changes("pk rebalance, 1 move", () -> pk.run("rebalance --yes --max-moves 1", ""));
     change("node standby --wait", "node standby node2 --wait", "node unstandby node2");
   }
 
@@ -85,8 +86,7 @@ record PkRows(Pk pk, Rows rows, Workload workload) {
     Files.writeString(
         file("new.json"),
         pk.run("config show", "properties")
-            .replaceFirst(
-                "(\"properties\"\\s*:\\s*\\{)(?=\\s*\")", "$1\"cluster-delay\": \"70s\",")
+            .replaceFirst("(\"properties\"\\s*:\\s*\\{)(?=\\s*\")", "$1\"cluster-delay\": \"70s\",")
             .replaceFirst("(\"properties\"\\s*:\\s*\\{)\\s*}", "$1\"cluster-delay\": \"70s\"}"));
   }
 

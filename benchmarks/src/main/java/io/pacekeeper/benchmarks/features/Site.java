@@ -98,7 +98,8 @@ final class Site implements AutoCloseable {
             (postgres == null ? "--pacekeeper.servers=" : "--pacekeeper.store=") + store,
             "--pacekeeper.user=" + user,
             "--pacekeeper.password=" + PASSWORD));
-    DrivenJvm jvm = DrivenJvm.start(name, folder.resolve(name + ".log"), Application.class, arguments);
+    DrivenJvm jvm =
+        DrivenJvm.start(name, folder.resolve(name + ".log"), Application.class, arguments);
     closeLater(jvm::killWithChildren);
     jvms.put(name, jvm);
     return jvm;

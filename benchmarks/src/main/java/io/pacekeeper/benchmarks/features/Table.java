@@ -40,7 +40,8 @@ final class Table {
   /** Returns it as Markdown. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    List<String> heads = sizes.stream().map(size -> String.format(Locale.ROOT, "%,d", size)).toList();
+    List<String> heads =
+        sizes.stream().map(size -> String.format(Locale.ROOT, "%,d", size)).toList();
     lines.add("| milliseconds | store | " + String.join(" | ", heads) + " | mark |");
     lines.add("|---|---|" + "--:|".repeat(sizes.size()) + "---|");
     rows.forEach((row, stores) -> stores.forEach((store, all) -> lines.add(line(row, store, all))));
@@ -77,5 +78,4 @@ final class Table {
         ? "failed"
         : String.format(Locale.ROOT, millis < 1 ? "%.3f" : millis < 100 ? "%.1f" : "%,.0f", millis);
   }
-
 }

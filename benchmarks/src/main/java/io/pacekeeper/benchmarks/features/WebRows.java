@@ -106,7 +106,8 @@ final class WebRows {
   }
 
   private void awaitEvent(String text) throws Exception {
-    try (Stream<String> lines = client.send(request("/events").build(), BodyHandlers.ofLines()).body()) {
+    try (Stream<String> lines =
+        client.send(request("/events").build(), BodyHandlers.ofLines()).body()) {
       // The limit ends a stream of heartbeats.
       Preconditions.checkState(
           lines.limit(20).anyMatch(line -> line.contains(text)), "no event shows %s", text);

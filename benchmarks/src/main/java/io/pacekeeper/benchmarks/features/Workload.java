@@ -92,8 +92,7 @@ final class Workload {
 
   /** The scheduler breaks ties by name, so a name begins with random letters. */
   private String name(String kind) {
-    return "%c%c-%s%s"
-        .formatted('a' + random.nextInt(26), 'a' + random.nextInt(26), kind, names++);
+    return "%c%c-%s%s".formatted('a' + random.nextInt(26), 'a' + random.nextInt(26), kind, names++);
   }
 
   private String name(String kind, List<String> list) {
