@@ -34,11 +34,13 @@ final class WebRows {
           .cookieHandler(new CookieManager())
           .build();
   private final String origin;
+  private final Pk pk;
   private final Site site;
 
-  private WebRows(String origin, Site site) {
+  private WebRows(String origin, Pk pk) {
     this.origin = origin;
-    this.site = site;
+    this.pk = pk;
+    this.site = pk.site();
   }
 
   static void measure(Pk pk, Rows rows) throws Exception {
@@ -51,7 +53,7 @@ final class WebRows {
       Waits.await("pk web to begin", () -> ADDRESS.matcher(Files.readString(log)).find());
       String origin =
           ADDRESS.matcher(Files.readString(log)).results().findFirst().orElseThrow().group();
-      new WebRows(origin, pk.site()).measure(rows);
+      new WebRows(origin, pk).measure(rows);
     } finally {
       server.destroyForcibly();
     }
@@ -83,7 +85,8 @@ final class WebRows {
         "page: /change, a disable",
         () -> change.set(previewed("disable", service)),
         () -> post("/change", change.get()),
-        () -> post("/change", previewed("enable", service)));
+        // The stop may still be under way, and would outdate a preview on the page.
+        () -> pk.run("resource enable --everybody " + service, ""));
     rows.changes(
         "page: /begin and /result, a restart",
         () -> change.set(previewed("restart", service)),
