@@ -5,9 +5,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Records that the cluster is being moved out of this store, or restored into it. No node takes
- * part meanwhile. A node that was already joining may still become DC, but it reads this record
- * before its first decision, and so orders no start.
+ * Records that the cluster is being moved out of this store, or restored into it. While this record
+ * exists, nodes do not take part in the cluster. A node that was already joining when the record
+ * was written can be elected DC. That is harmless, because a DC reads this record before its first
+ * decision, and then starts nothing.
  *
  * @param id a random id of this operation. A move consists of two operations with different ids:
  *     retiring the cluster in the old store, and restoring it into the new one

@@ -12,8 +12,8 @@ import java.util.Set;
 /**
  * Tracks the fencing devices that may have cut the power of a host and have not restored it. For
  * example, a reboot through a power strip times out, and a reboot through the host's management
- * board then succeeds. The strip may still be off. This is stored with the confirmation that the
- * node is dead, so that the status can warn of it.
+ * board then succeeds. The node is now fenced, but the power strip may have stayed off. So the
+ * confirmation of the node's death records that the host may be off, and the status warns of that.
  */
 final class CutSupplies {
   private final Set<String> devices = new HashSet<>();

@@ -7,9 +7,9 @@ import io.pacekeeper.api.fencing.FencingTarget;
 import java.util.Map;
 
 /**
- * The optional actions that a fencing device implements besides {@code off}. Before a node calls
- * the device, it announces how long the fencing may take. That time must include a later {@code
- * on}, so the node needs to know these actions in advance.
+ * The optional actions that a fencing device implements besides {@code off}. A node needs to know
+ * them before it calls the device, because it first announces how long the fencing may take. A
+ * reboot that is done as {@code off} and then {@code on} takes two calls instead of one.
  *
  * @param reboot whether the device implements its own reboot
  * @param on whether the device can switch a host on

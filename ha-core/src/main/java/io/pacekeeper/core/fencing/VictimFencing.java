@@ -29,27 +29,28 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress of fencing one node. The node's devices are grouped in levels, and the node is
- * fenced when all devices of one level have succeeded. A round tries the levels in order. For
- * example, with the levels "ipmi" and "pdu-a, pdu-b", ipmi is called first. If ipmi fails all its
- * attempts, both power strips are called. If a power strip fails too, the next round begins with
- * ipmi after a pause. The caller passes in the time and the devices' results, and asks which device
- * to call next.
+ * A state machine for fencing one node with devices. The caller passes in the time and the devices'
+ * results, and asks which device to call next.
  *
- * <p>Only a success confirms a death. After a failure or an unknown result, the same device is
- * tried again, then the next level, and then a new round. This class sets no limit on the rounds.
- * After {@link #release}, the fencing begins no further call that cuts power, but a call under way
- * runs on.
+ * <p>The devices are grouped in levels, and the node is fenced when all devices of one level have
+ * succeeded. For example, with the levels "ipmi" and "pdu-a, pdu-b", ipmi is called first. If all
+ * attempts at ipmi fail or have an unknown result, the two power strips are called. If a power
+ * strip fails too, one round is over, and the next round begins with ipmi after a pause. This class
+ * sets no limit on the rounds. After {@link #release}, no new call cuts the power.
  *
- * <p>A reboot is split into "off" and "on" if its level has several devices, or if its device
- * implements {@code on} but no reboot. Whatever the result of the round, each device that was asked
- * for "off" is later asked for "on", if it supports that. All attempts at "on" share one timeout,
- * so that retries do not prolong the time announced in the {@link SwitchMark}.
+ * <p>A reboot is normally a single call, so that the host comes back on even if the calling node
+ * dies. It is split into "off" and "on" in these cases:
  *
- * <p>A fence agent is first asked for an unsplit {@code reboot}, because the host then comes back
- * on even if the calling node dies. But an agent returns only when the host has started, so a slow
- * host could time out and be rebooted without end. After a timeout, the agent's reboot is therefore
- * split too.
+ * <ul>
+ *   <li>The level has several devices, which must all be off at the same time.
+ *   <li>The device implements {@code on}, but not {@code reboot}.
+ *   <li>A fence agent's reboot has timed out. An agent returns only when the host has started, so a
+ *       slow host could otherwise be rebooted without end.
+ * </ul>
+ *
+ * <p>In a split reboot, each device that was asked for "off" is later asked for "on" if it supports
+ * that, even if the round has failed. All attempts at "on" share one timeout, so that the fencing
+ * takes no longer than was announced in the {@link SwitchMark}.
  */
 final class VictimFencing {
   /**
@@ -435,9 +436,9 @@ final class VictimFencing {
   }
 
   /**
-   * Warns of each device that may have cut the power and cannot restore it, if all levels have been
-   * tried and the node is not confirmed dead. Also records a failed "on" attempt for the device,
-   * because that is how the status learns that the host may be off.
+   * Warns that the host may stay off, if a round has ended without confirming the node's death. The
+   * warning names each device that may have cut the power and has no "on" action. A failed "on"
+   * attempt is also recorded for that device, because the status looks for such attempts.
    */
   private void noteWhatStaysOff() {
     for (FencingDeviceDefinition device : withoutOn) {

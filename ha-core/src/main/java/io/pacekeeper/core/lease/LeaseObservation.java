@@ -15,28 +15,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease as another node sees it: since when, by the observer's own clock, the lease has had its
- * current version.
+ * Tracks how long another node's lease has gone without a renewal, by the observer's own clock.
+ * Each renewal changes the lease's version.
  *
  * <p>The observer may revoke the lease once the version has stayed the same for the lease's length
  * plus a safety margin. By then the lease has expired on the holder's clock too. The margin allows
  * the clocks to differ in rate by 10%, because chrony slews a clock by up to 8.3% by default.
  *
- * <p>A lease may list witnesses: peers that extend it with promises while the store is down. The
- * observer must then also wait until one witness has made no promise for the same length of time.
- * The wait ends at the latest after the outage limit, which is the longest possible extension.
+ * <p>A lease may list witnesses: peers that can extend it while the store is down. Each extension
+ * needs a promise from every witness. So the observer must also wait until one of the witnesses has
+ * made no promise for the lease's length plus the margin. Extensions have an upper limit, and once
+ * that limit has passed, the observer need not wait for any witness.
  *
  * <p>See {@code docs/design/lease.md}.
  *
  * @param created the store's transaction that created the lease; 0 if the lease is absent
  * @param version the lease's version; -1 if the lease is absent
- * @param sinceNanos when the observer first learned from the store that this version, or a later
- *     transaction, was committed
+ * @param sinceNanos when the wait began: the first time at which the observer knew that the write
+ *     of this version was committed
  * @param waitNanos how long the version must stay the same until the lease has expired, ignoring
  *     promises
  * @param longestWaitNanos like {@code waitNanos}, but including the longest extension by promises
- * @param promisedByNanos a time after which one of the witnesses has made no promise, or null if
- *     none is known
+ * @param promisedByNanos a time after which one of the witnesses has made no promise, or null if no
+ *     such time is known
  */
 public record LeaseObservation(
     long created,

@@ -25,22 +25,23 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one node, as derived from its documents in the store.
+ * The state of one node, as derived from its documents in the store. Only the documents of the
+ * incarnation that the lease names are used.
  *
- * <p>The lease names the node's incarnation, and documents of other incarnations are ignored. Once
- * the DC has ordered a start, the resource counts as possibly active. That ends when the lease is
- * over, or when the node has read the newest orders and reports the resource as inactive. If a
- * document is missing or unreadable, any resource could be active on the node.
+ * <p>A resource counts as possibly active on the node as soon as the DC has ordered its start. It
+ * counts as inactive again when the lease is over, or when the node has read the newest orders and
+ * reports the resource as inactive. If a document is missing or unreadable, any resource could be
+ * active on the node.
  *
  * <p>See {@code docs/design/core.md#unknown-is-not-no}.
  *
  * @param facts the scheduler's input about the node
  * @param incarnation the incarnation that the lease names, or null if it cannot be known
- * @param unknown whether any resource could be active, so that the node has to report first
+ * @param unknown whether the documents do not tell which resources are active on the node
  * @param orders the newest orders for this incarnation, or null
  * @param consumed whether the node has reported that it has read those orders
- * @param ended whether the lease is over; the node is still unclean if it may have left resources
- *     running
+ * @param ended whether the lease is over. Even then, the node is unclean if it may have left
+ *     resources running
  */
 public record NodeReading(
     NodeFacts facts,

@@ -31,10 +31,11 @@ import org.jspecify.annotations.Nullable;
  * lost node's resources certainly ran until its last renewal of the lease, and may have run until
  * it was confirmed dead.
  *
- * <p>A lease contains no timestamp, because the DC would then have to process each renewal as a
- * change. So the time of the last renewal is estimated. The node's last report says when it was
- * written, and which version the lease had then. Each later version of the lease adds one renewal
- * interval to that time. A reconnection can make the estimate one interval too late.
+ * <p>A lease has no timestamp, because the DC would then have to process each renewal as a change.
+ * So the time of the last renewal is estimated from the lease's version, which counts the renewals.
+ * For example, the node wrote its last report at 12:00, and renewed its lease three more times. The
+ * first of these renewals may have come at once, so the estimate is two renewal intervals after
+ * 12:00. A reconnection can make the estimate one interval too late.
  */
 public final class OpenActivations {
   private final Documents documents;

@@ -10,14 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the promises that this node has given, and decides whether to give another. A promise
- * extends a peer's lease without the store, and the node that gives it is the peer's witness. See
- * rule P5 in {@code docs/design/peers.md}.
+ * extends a peer's lease while the store is down. See rule P5 in {@code docs/design/peers.md}.
  *
- * <p>The witness refuses a peer that is cut off from a working store: the peer's renewals have
- * failed for 20 s, while the witness's own have succeeded. Otherwise the peer would keep its
- * services for the longest possible extension. All that time it would miss orders, commands and
- * revoked tickets, and if it is the DC, nothing would be decided. The peer's request says whether
- * its renewals fail, so the witness need not watch the peer's lease.
+ * <p>Each request for a promise says whether the peer's renewals are failing. If they have failed
+ * for 20 s while this node's own renewals have succeeded, the store works and the peer is cut off
+ * from it. This node then refuses the promise, so that the peer's services can fail over. Otherwise
+ * the peer would keep its services while it misses all orders, commands and revoked tickets. And if
+ * the peer were the DC, the cluster would make no decisions.
  */
 public final class GivenPromises {
 

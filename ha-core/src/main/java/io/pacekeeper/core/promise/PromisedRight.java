@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks until when a node may keep running its services because its peers have extended its lease.
- * These peers are the node's witnesses, and each extension is a promise. See rules P2 to P4 in
- * {@code docs/design/peers.md}.
+ * The lease lists these peers as its witnesses, and an extension needs a promise from each of them.
+ * See rules P2 to P4 in {@code docs/design/peers.md}.
  *
- * <p>A node joins with no witnesses, and lists a peer as a witness only after the peer has
- * answered. So the use of peers can be turned on or off in a rolling restart, which only changes
- * these lists.
+ * <p>A node joins with no witnesses, and adds a peer to its list only after that peer has answered.
+ * Nodes with and without this feature can therefore share a cluster, and a rolling restart can turn
+ * the feature on or off.
  */
 public final class PromisedRight {
   private final long lengthNanos;

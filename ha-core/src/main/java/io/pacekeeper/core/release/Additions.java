@@ -27,13 +27,15 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a release that adds shards or numbered instances to a service against the cluster's
- * limits. The addition is refused as a whole unless all instances of the service fit. If each start
- * were checked instead, only some of the shards would start. Services that are already in force
- * keep their share of the limits. The rest goes to the additions, the smallest first.
+ * Checks whether the shards or numbered instances that a release adds fit within the cluster's
+ * limits on instances and checkpoints. A service gets either all of its new instances or none, so
+ * that it never runs with only some of its shards. The instances that are already in force are
+ * counted first. The remaining room goes to the services that grow, beginning with the service that
+ * adds the fewest instances.
  *
- * <p>If a service is refused, it and its group keep the definitions that are in force. If the
- * refused service is new, the new services whose constraints name it are refused too.
+ * <p>If a service does not fit, its new definition is refused, and the service and its group keep
+ * their current definitions. A new service has no current definition, so it is left out. Other new
+ * services whose constraints name it are then left out too.
  *
  * <p>See {@code docs/design/deployments.md#new-shards}.
  */

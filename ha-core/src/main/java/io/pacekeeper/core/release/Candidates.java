@@ -16,15 +16,17 @@ import java.util.Set;
 
 /**
  * Ranks the application releases that the nodes declare, to choose the one that is in force. For
- * each application, the highest version that a node is running wins.
+ * each application, the highest version that a node is running wins. There are two special cases:
  *
- * <p>A node that has just gone down is expected back for 30 s. Meanwhile its release stays in force
- * if it already was, but cannot come into force. This matters because a new DC starts the 30 s
- * again, and could otherwise bring back a release that is no longer running.
- *
- * <p>A release that only idle nodes declare, such as nodes in standby, ranks last. Its version
- * counts only if no other node of the application declares services. Its fencing settings apply in
- * any case.
+ * <ul>
+ *   <li>A node that has just gone down is expected back for 30 s. During that time its release
+ *       counts as running, but only if the release is already in force. A new DC starts the 30 s
+ *       again, so without this condition an election could bring back the release of a node that is
+ *       long gone.
+ *   <li>A release that only idle nodes declare, such as nodes in standby, ranks last. A higher
+ *       version on idle nodes wins only if the application's other nodes declare no services. The
+ *       fencing settings of such a release always apply.
+ * </ul>
  */
 final class Candidates {
   /** The releases of which a node runs, or has just run. */

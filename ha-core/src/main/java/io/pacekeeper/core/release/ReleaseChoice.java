@@ -14,21 +14,23 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Merges the ranked releases into one set of services and properties for each application. A
- * release is running if a node that declares it is up.
+ * Merges the releases that the nodes declare into one set of services and properties for each
+ * application. Nodes may declare different services: for example, web nodes and a worker node. The
+ * merge has three steps:
  *
  * <ol>
- *   <li>Each running release is taken whole, unless it contradicts a release of higher rank. Adding
- *       a member at the end of a group is no contradiction if that service is already in force.
- *   <li>A running release that was not taken still adds its services that are not tied to a chosen
- *       service. It also keeps the services that only it declares, if they are in force. Otherwise
- *       a worker's service would be down from the worker's upgrade until that of the last web node.
- *   <li>A service that only nodes that are down declare stays in the configuration. But no node may
- *       run it if a chosen release declares its group differently.
+ *   <li>The releases of the nodes that are up are taken whole, in the order of their rank. A
+ *       release is skipped if it contradicts one that was already taken. It is no contradiction to
+ *       append a service that is already in force to a group.
+ *   <li>The services that only a skipped release declares are added, if they are already in force
+ *       or are not tied to a chosen service. For example, an upgraded worker keeps its service
+ *       while its release is skipped because the web nodes have not been upgraded yet.
+ *   <li>The services in force that only offline nodes declare are added. If a chosen release
+ *       declares the group of such a service differently, no node may run that service.
  * </ol>
  *
- * <p>When the last node of a release is down, the release's properties stay, unless a running node
- * shares a service with that release.
+ * <p>The properties of a release stay in force while all its nodes are down. They are dropped if a
+ * running node declares one of the release's services, because that node counts as a replacement.
  */
 final class ReleaseChoice {
   final Selection chosen = new Selection();

@@ -13,12 +13,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Handles the services that are missing from the chosen releases. Such a service stays in the
- * configuration until it has stopped, and is then dropped.
+ * Removes the services that are in force, but are missing from the chosen releases. Such a service
+ * is first stopped, and then dropped from the configuration.
  *
- * <p>The stop is delayed by 30 s if a constraint names the service, or if an external agent is
- * running it, because a restarting node may be about to declare it again. There is no such delay if
- * the application's version has changed.
+ * <p>A service may be missing only because its node is restarting and has not declared it again
+ * yet. So the stop is delayed by 30 s if a constraint names the service, or if an external agent is
+ * running it. If the application's version has changed, the removal counts as intended, and the
+ * stop is not delayed.
  */
 final class Removals {
   private final Selection chosen;

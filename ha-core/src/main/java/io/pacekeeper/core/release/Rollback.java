@@ -8,12 +8,13 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Finds the services that a rollback would need from a node that is down. A rollback to an older
- * version of the application is possible as long as one node still runs that version.
+ * Finds the services that would be missing after a rollback, because the node that declares them is
+ * down. A rollback to an older version is possible as long as one node runs that version.
  *
- * <p>After a rollback, the cluster again expects all services of the older version, even those that
- * only a node that is down declares. For example, the only worker node is lost, and a canary with a
- * newer version joins and leaves. The worker's service must then still count as missing.
+ * <p>For example, a web node and a worker node run version 1, and the worker is lost. Then a canary
+ * with version 2 joins, so version 2 comes into force. If the canary leaves, the cluster returns to
+ * version 1, and needs the worker's service again. So the worker must not be treated as replaced by
+ * version 2.
  */
 public final class Rollback {
   private Rollback() {}

@@ -21,13 +21,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param begun when the log was created; distinguishes it from another log under the same node name
  * @param completeFrom the log contains every activation that ended after this time
- * @param servicesCompleteFrom like {@code completeFrom}, but ignoring shards; often earlier
+ * @param servicesCompleteFrom the log contains every activation of an unsharded service that ended
+ *     after this time, which is often earlier than {@code completeFrom}
  * @param runs the activations; a stored log is {@link #bounded}
- * @param leaseStops when the node has stopped or demoted resources because its lease was ending.
- *     The node keeps these in memory until it reaches the store, so they are lost if its JVM ends
- *     first
- * @param stamp when the report was written, to estimate how long its open activations lasted; null
- *     if no activation is missing from the log
+ * @param leaseStops the times at which the node stopped or demoted resources because its lease was
+ *     about to expire. They are lost if the JVM ends before it reaches the store again
+ * @param stamp when the report was written. If the node is lost, this is used to estimate how long
+ *     its unfinished activations lasted. Null if the log already includes those activations
  */
 public record ActivationLog(
     Instant begun,
@@ -39,10 +39,7 @@ public record ActivationLog(
   /** How many runs are stored. */
   public static final int MAX_RUNS = 100;
 
-  /**
-   * The most activations that are kept in addition to {@link #MAX_RUNS}, if the activations of
-   * shards would push them out of the log.
-   */
+  /** How many older activations the log may keep beyond {@link #MAX_RUNS}. See {@link #bounded}. */
   private static final int MAX_EARLIER = 50;
 
   private static final int MAX_LEASE_STOPS = 10;

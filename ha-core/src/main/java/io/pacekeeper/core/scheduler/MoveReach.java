@@ -22,8 +22,9 @@ final class MoveReach {
     ConstraintGraph graph = cib.graph();
     for (String id : cib.resources().keySet()) {
       graph.followers(id, Edge.class).forEach(this::add);
-      // If a resource has the same name as a group, include it whenever a member of the group is
-      // included. Otherwise the constraints that name the resource would be applied to the group.
+      // A resource may have the same name as a group. Include that resource in every trial that
+      // includes a member of the group. If the resource were left out, the constraints that name it
+      // would be mistaken for constraints on the group.
       graph.groups().all().getOrDefault(id, List.of()).forEach(member -> add(id, member));
     }
   }

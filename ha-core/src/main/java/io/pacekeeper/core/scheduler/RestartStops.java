@@ -12,10 +12,11 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Finds the stops in a transition (the scheduler's plan of actions) that are part of a restart. If
- * a restart involves several nodes, the stop and the start are in different decisions. The later
- * decision sees only a stopped resource, and might start it elsewhere. So the DC records on which
- * node it stopped the resource, and the resource keeps its stickiness there.
+ * Finds the stops in a transition (the scheduler's plan of actions) that are part of a restart. The
+ * DC records the node of each such stop, so that the resource keeps its stickiness there. The
+ * record is needed if a restart involves several nodes, because the start is then planned by a
+ * later decision than the stop. That decision would see only a stopped resource, and might start it
+ * on another node.
  *
  * @param requested the resources and shards that an administrator is restarting
  */
@@ -27,9 +28,9 @@ public record RestartStops(Transition transition, Set<String> requested) {
     }
     String name = action.resource();
     Set<String> next = AssignedNodes.of(transition.assignment(), name);
-    // An administrator's restart first disables the resource, so "next" is empty. A shard returns
-    // to its node only if it was restarted by its own name. Restarting the whole service spreads
-    // the shards anew.
+    // An administrator's restart begins by disabling the resource, so the transition assigns it no
+    // next node. The request then tells whether the stop is a restart. For a shard, the request
+    // must name that shard, because a restart of the whole service spreads the shards anew.
     boolean onRequest =
         InstanceName.isNumbered(name) ? requested.contains(name) : !requested.isEmpty();
     return next.isEmpty() ? onRequest : next.contains(action.node());

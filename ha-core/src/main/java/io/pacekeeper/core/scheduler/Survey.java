@@ -24,18 +24,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Finds the unsettled resources: those that a move may affect although no constraint ties them to
- * the moving resource. All others are settled: they are healthy, the scheduler adds no ban for
- * them, and they stay where they are whatever the load of the nodes.
+ * Finds the resources that a move may affect although no constraint ties them to the moving
+ * resource. They are called unsettled. For example, a service with a stickiness of 0 runs on node1.
+ * If a move leaves node2 with fewer resources than node1, that service may move to node2.
  *
- * <p>For example, a service with a stickiness of 0 stays on node1 only while no other node has
- * fewer resources. To find all such cases, the policy engine runs twice. Among nodes with equal
- * scores, one run chooses the first node, and the other run the last. A resource that gets
- * different nodes in the two runs is unsettled.
+ * <p>To find the resources whose place depends on the load in this way, the policy engine runs
+ * twice. Among nodes with equal scores, one run chooses the first node, and the other run the last.
+ * A resource is unsettled if either run moves it. It is also unsettled if it is not healthy, or if
+ * the scheduler adds a ban for it.
  *
  * @param unsettled the ids of the unsettled resources
- * @param counts how many instances the engine placed on each node for each resource; for settled
- *     resources, these numbers never change
+ * @param counts how many instances of each resource the engine placed on each node. An unrelated
+ *     move can change these numbers only for unsettled resources
  * @param runs how often the survey has called the engine
  */
 record Survey(Set<String> unsettled, Recording counts, int runs) {
@@ -49,9 +49,9 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
     Decision first = Decision.withScores(index, nodes, reported, now, forwards);
     Decision second = Decision.withScores(index, nodes, reported, now, backwards);
     Search search = new Search(now, false);
-    // The full scheduler may add bans that the policy engine alone does not. Run it only if there
-    // is a promotable resource. Other resources get such bans only after an event such as a
-    // failure, which eventful() detects.
+    // The scheduler may add bans of its own after the policy engine has run. To see those bans, run
+    // the whole scheduler, but only if there is a promotable resource. Other resources are banned
+    // only after an event such as a failure, and eventful() finds those resources anyway.
     boolean promotable =
         cib.resources().values().stream().anyMatch(ResourceDefinition::isPromotable);
     Cib corrected = promotable ? search.decideUnguarded(cib).cib() : cib;
@@ -120,9 +120,8 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
   }
 
   /**
-   * Returns whether this resource's failure has put its node in standby. The scheduler may lift
-   * that failure for a retry, which makes the node available to every resource again. So all
-   * resources then count as unsettled.
+   * Returns whether this resource's failure has put its node in standby. A retry of the resource
+   * can end that standby, and any other resource could then move to the node.
    */
   private static boolean closesItsNode(ResourceState state) {
     Failure failure = state.failure();

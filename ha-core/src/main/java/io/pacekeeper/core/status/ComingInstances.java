@@ -27,9 +27,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Predicts how many instances the cluster will soon have without an administrator's help. Between a
- * stop and the next start, no document mentions an instance, so only the scheduler can tell a
- * handover from an outage. This class simulates only as many decisions as an answer needs.
+ * Predicts how many instances the cluster will soon have without an administrator's help. The
+ * status needs this to tell a move from an outage: between a move's stop and its start, the stored
+ * documents show only that the instance is not running. So this class simulates the scheduler's
+ * next decisions, and stops as soon as it has the answer.
  *
  * <p>See {@code docs/design/failures.md#failed-means-that-somebody-has-to-act}.
  */

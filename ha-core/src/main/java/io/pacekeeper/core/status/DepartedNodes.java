@@ -12,12 +12,11 @@ import java.util.List;
 
 /**
  * Finds the resources that are missing only because all nodes that declare them were shut down
- * cleanly.
+ * cleanly. For example, a canary adds a new service, and is then shut down to undo the rollout.
  *
  * <p>A missing resource normally makes the cluster's health {@code failed}. These resources make it
- * only {@code degraded}, because the shutdown was intended, and may just have undone a rollout that
- * added the resource. The health is {@code failed} if a node crashed instead, or if a service of
- * the remaining nodes needs the missing resource.
+ * only {@code degraded}, because the shutdown was intended. But if a service of the remaining nodes
+ * needs the missing resource, the health is {@code failed} as usual.
  */
 record DepartedNodes(DocumentSet documents, Cib cib) {
   /** Returns whether a node is alive and is not leaving. */

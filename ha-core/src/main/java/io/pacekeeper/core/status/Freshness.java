@@ -7,10 +7,10 @@ import java.time.Duration;
 /**
  * Classifies a lease by the time since its last renewal, for the status.
  *
- * <p>The status should report {@link #TOO_OLD} by the time that the node begins to stop its
- * services. It can be late, because the node counts from when it sent the renewal, and the store
- * counts from when the renewal arrived. With the defaults, it is late only if the renewal took over
- * 1.5 s to arrive.
+ * <p>A lease should count as {@link #TOO_OLD} by the time that its node begins to stop its
+ * services. But the node measures the age from when it sent the renewal, and the status measures it
+ * from when the store received the renewal. So a slow renewal can make the status lag behind the
+ * node. With the default settings, that happens only if the renewal took over 1.5 s to arrive.
  */
 public enum Freshness {
   FRESH,

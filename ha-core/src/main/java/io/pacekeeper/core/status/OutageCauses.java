@@ -59,10 +59,10 @@ import org.jspecify.annotations.Nullable;
  * explain}. It extends the scheduler's explanation with facts from the stored documents.
  *
  * <ul>
- *   <li>A failure is named only while it keeps the resource off a node.
- *   <li>If a request, such as a maintenance, is the cause, the advised command ends it for all
- *       owners. A forgotten request is rarely the reader's own.
- *   <li>Ending a maintenance is never advised until every host has been checked for running
+ *   <li>A failure is named as a cause only while it keeps the resource off a node.
+ *   <li>If the cause is an operator's request, such as a maintenance, the advised command ends the
+ *       requests of all operators. The request has usually been forgotten by somebody else.
+ *   <li>Ending a maintenance is advised only after every host has been checked for running
  *       resources.
  * </ul>
  */

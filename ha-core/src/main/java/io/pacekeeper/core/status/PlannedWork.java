@@ -50,8 +50,9 @@ public final class PlannedWork {
   }
 
   /**
-   * Returns whether all nodes that could run a resource are in a standby with a time limit. Offline
-   * nodes count among those nodes, because one of them may have been meant to take over.
+   * Returns whether all nodes that could run a resource are in a standby with a time limit. Every
+   * offline node is assumed to be able to run the resource, because it may have been meant to take
+   * over. So an offline node without such a standby makes the result false.
    */
   private static boolean allRest(String id, ClusterStatus status, Cib cib) {
     List<ClusterStatus.NodeStatus> able =

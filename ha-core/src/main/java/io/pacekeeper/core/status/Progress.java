@@ -27,20 +27,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether the cluster is making progress, so that the status can expect missing instances to
- * start. Progress means that an operation is under way, or that something has happened in the last
- * 30 s, which leaves time to elect a DC or to decide. An operation that has timed out counts as
- * under way until it returns or its node halts.
+ * start. The cluster makes progress if an operation is under way, even one that has timed out. It
+ * also makes progress for 30 s after any event, which leaves time to elect a DC or to decide.
  *
- * <p>The cluster makes no progress while a node is unclean, a document is unreadable, the cluster
- * waits after a restore, or the DC cannot decide.
+ * <p>Neither rule applies while a node is unclean, a document is unreadable, the cluster waits
+ * after a restore, or the DC cannot decide.
  *
  * <p>The answer can be wrong in two ways:
  *
  * <ul>
- *   <li>The status can show {@code failed} between two operations if the clock of the process that
- *       reads it is more than 30 s off, or during a {@code startupDelay} of over 30 s.
- *   <li>If the times of the leases' last writes are unknown, an election counts as progress however
- *       long it takes. The alert {@code PacekeeperNoDc} still fires then.
+ *   <li>Progress is missed during a {@code startupDelay} of over 30 s, or if this process's clock
+ *       is more than 30 s off. The status can then show {@code failed} between two operations.
+ *   <li>An election that never ends can count as progress, if the store does not tell when the
+ *       leases were last written. The alert {@code PacekeeperNoDc} covers that case.
  * </ul>
  */
 final class Progress {

@@ -19,9 +19,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Warns of a resource that was {@linkplain DroppedStops dropped} from the configuration and later
- * declared again, if a request from before the drop still pauses or disables it. There is no
- * warning if anybody has made a newer request, because the stop is then clearly intended.
+ * Warns of a resource that stays stopped because of an old request. For example, an operator
+ * disables a service, a release {@linkplain DroppedStops drops} the service, and a later release
+ * declares it again. The old request then keeps the service disabled. There is no warning if
+ * anybody has made a newer request to stop it, because the stop is then clearly intended.
  */
 record ReturnWarnings(GroupSettings groups, DirectivesDocument directives, Cib cib, Instant now) {
   static void addTo(

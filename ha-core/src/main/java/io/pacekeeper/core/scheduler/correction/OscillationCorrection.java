@@ -18,12 +18,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Prevents endless moves. If successive decisions would move instances in a cycle, this class pins
  * those instances to their nodes, and has the policy engine place the other resources again. If a
- * cycle goes undetected, the {@code move-limit} setting ends it.
+ * cycle goes undetected, the {@code move-limit} setting ends it. There are two strengths of pin:
  *
- * <p>An instance is first pinned with a score of {@code INFINITY}, which mandatory constraints can
- * still override. If the cycle remains, the instance is treated as unmanaged, so that the engine
- * leaves it alone. That is not done if a resource that the instance needs has to stop. Only single
- * instances are pinned, so the stopped instances of the same resource can still start.
+ * <ol>
+ *   <li>The instance gets a score of {@code INFINITY} on its node. Mandatory constraints can
+ *       override that score.
+ *   <li>If the cycle remains, the engine is told not to touch the instance at all. This pin is
+ *       dropped if the instance depends on a resource that has to stop, because the instance must
+ *       then stop first.
+ * </ol>
+ *
+ * <p>A pin applies to one instance, so the other instances of the same resource can still start.
  */
 final class OscillationCorrection implements Correction {
   /** The decision before any instance was fixed. */

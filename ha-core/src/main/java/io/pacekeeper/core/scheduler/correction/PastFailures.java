@@ -15,12 +15,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The earlier failures on a node that normally keep its running replica from being promoted, for up
- * to a day. Either the node has given up the primary role, or a resource that the primary needs,
- * such as its IP address, has failed there.
+ * The earlier failures on a replica's node that count against promoting that replica. There are two
+ * kinds: the node has given up the primary role, or a resource that the primary needs, such as its
+ * IP address, has failed there.
  *
- * <p>If the primary's node is gone, these failures only decide between replicas with equal scores.
- * Otherwise a replica that is behind could be promoted, which would lose writes.
+ * <p>Normally these failures prevent the replica's promotion for up to a day. But if the primary's
+ * node is gone, the replica with the most data must take over, or writes would be lost. The
+ * failures then only break a tie between replicas with equal scores.
  *
  * @param lostToken the fencing token of the primary whose node is gone
  */

@@ -18,19 +18,23 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Retries a resource that has no node left to run on. A failed start bans the resource from its
- * node, and this class lifts one such ban.
+ * Retries a resource that has no node left to run on. Each failed start bans the resource from one
+ * node, and this class lifts one of those bans for the next attempt.
  *
- * <p>The instance first waits until its backoff is over on all nodes, so that a large cluster
- * retries no more often than a small one. Then the ban is lifted on the node that was tried longest
- * ago. If all bans were lifted at once, the preferred nodes would get every attempt. The price is
- * that if only one of N nodes recovers, the resource may stay down for N times 30 s, or until that
- * node's ban expires if that is sooner.
+ * <p>The ban is lifted only when the backoff is over on all nodes, so that a large cluster retries
+ * no more often than a small one. The node that was tried longest ago goes first, because otherwise
+ * the preferred nodes would get every attempt. So if only one of N nodes recovers, the resource may
+ * stay down for N times 30 s, or until that node's ban expires if that is sooner.
  *
- * <p>Some retries would stop a healthy resource or change a primary. Such a retry waits until the
- * node's ban has expired. Each node is tried twice in this way, and after that only once an hour,
- * unless a first ban on another node shows that there is a new fault. In between, the instance is
- * retried without moving it.
+ * <p>A retry on another node may have to stop a healthy resource or change a primary. Such
+ * disruptive retries are limited, and in between the resource is retried where it is:
+ *
+ * <ul>
+ *   <li>A disruptive retry waits until the target node's ban has expired.
+ *   <li>Each node gets two disruptive retries, and after that only one an hour.
+ *   <li>The hourly limit does not apply if some node has just banned the resource for the first
+ *       time, because that indicates a new fault.
+ * </ul>
  *
  * <p>See {@code docs/design/failures.md#bans-that-expire} and {@code
  * docs/design/failures.md#limiting-the-damage-of-a-shared-fault}.

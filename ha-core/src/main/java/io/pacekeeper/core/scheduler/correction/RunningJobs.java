@@ -17,15 +17,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Delays an optional move until the jobs that it affects are between runs. The DC does not know
- * whether a job is in a run, because nodes do not report each run. So it orders a conditional stop.
- * During a run, the node refuses that stop, and reports the run until it ends. A node of an older
- * version stops the job unconditionally.
+ * Delays an optional move until the jobs that it would stop are between runs. Nodes do not report
+ * each run, so the DC orders a job to stop only if the job is idle. If a run is under way, the node
+ * refuses the stop and reports the run, and the move waits until the run has ended. A node with an
+ * older version of Pacekeeper ignores the condition, and stops the job.
  *
  * <p>A move is optional if it only improves a score. To test that, the policy engine decides again
- * with infinite stickiness for the job. The move is optional if the job then stays, and at least as
- * many resources run. This test covers groups, colocations, ordering constraints and capacity. A
- * move that a location constraint of INFINITY demands is never delayed.
+ * with infinite stickiness for the resources that would move. If the jobs then keep running, and no
+ * fewer resources run than before, the move is optional. A move that a location constraint of
+ * INFINITY demands is never delayed.
  */
 final class RunningJobs {
   private RunningJobs() {}

@@ -355,10 +355,10 @@ public final class EngineInput {
   }
 
   /**
-   * Copies the bans of a group's earlier members to member {@code r}. If {@code r} is colocated
-   * with another resource, the engine places that resource by looking only at the scores of {@code
-   * r}. Without the copied bans it could, as in Pacemaker, choose a node where the group cannot
-   * run.
+   * Copies the bans of a group's earlier members to member {@code r}. For example, the first member
+   * is banned from node1, and {@code r} must run beside a database. When the engine places the
+   * database, it considers the bans of {@code r}, but not those of the other members. Without the
+   * copied ban it could, like Pacemaker, put the database on node1, where the group cannot run.
    */
   private void addBansOfEarlierMembers(int r) {
     for (int member : decisionIndex.earlierMembers(r)) {

@@ -37,14 +37,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the policy engine which clones are sharded, how many shards may move, and the
- * administrators' requests for single shards. The engine's input cannot express these, so this
- * class sets them in the engine's working set.
+ * Passes the facts about shards to the policy engine: which clones are sharded, how many shards may
+ * move, and what administrators have requested for single shards. The engine's input cannot express
+ * these facts, so this class sets them in the engine's working set.
  *
- * <p>Shards are balanced, which means moved to even out their number on each node. Other clones
- * with numbered instances are not, so that an upgrade of Pacekeeper does not move their instances.
- * Balancing pauses while a shard cannot start, because the cause is usually shared, and each
- * further move would lose another shard.
+ * <p>The engine balances shards: it moves them to even out their number on each node. Balancing
+ * pauses while a shard cannot start, because any shard that is moved would probably fail to start
+ * too. Clones that have numbered instances but are not sharded are never balanced, so that an
+ * upgrade of Pacekeeper does not move their instances.
  */
 public record EngineShards(DecisionIndex decisionIndex, ReportedResources reported) {
   /**

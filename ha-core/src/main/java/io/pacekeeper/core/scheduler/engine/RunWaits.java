@@ -23,12 +23,15 @@ import java.util.stream.Stream;
 
 /**
  * Decides which actions wait for a job to stop. A job's stop can take long, because it lasts until
- * the current run has ended. In a planned move, all other stops wait for the job, so that no
- * service is down meanwhile. In a recovery from a failure, nothing waits for the job.
+ * the current run has ended.
  *
- * <p>In a recovery, the resources that depend on the failed service are also told to stop at once.
- * If they restarted only after the job's run, they could keep using state from the failed service
- * for hours.
+ * <ul>
+ *   <li>In a planned move, the job stops first. The move's other stops wait for it, so that the
+ *       services keep running until the run has ended.
+ *   <li>In a recovery from a failure, no action waits for the job. The resources that depend on the
+ *       failed service are told to stop at once too. Otherwise they could keep using state from the
+ *       failed service until the run ends, which may take hours.
+ * </ul>
  *
  * <p>See {@code docs/design/scheduler.md#runs-of-jobs}.
  */

@@ -16,13 +16,17 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Steers a resource that must start after a clone away from nodes where it would wait long for the
- * clone's instance. That is so if the instance there has failed to start, or can restart only after
- * the slow stop of another resource. The policy engine then prefers other nodes. A ban is not used,
- * because it would also move colocated resources.
+ * Steers resources away from nodes on which they would wait long for a clone's instance. For
+ * example, a service must start after the local instance of a cache, and the cache has failed on
+ * node1. What happens depends on how soon the cache can restart there:
  *
- * <p>If the instance waits only for quick stops, the resources that depend on it may stay on its
- * node, but none moves there from another node.
+ * <ul>
+ *   <li>If the cache fails to start, or must first wait for the slow stop of another resource, the
+ *       policy engine prefers other nodes for the service. The service is not banned from node1,
+ *       because a ban would also move the resources that it is colocated with.
+ *   <li>If the cache waits only for quick stops, the service may stay on node1 if it is already
+ *       there, but does not move there from another node.
+ * </ul>
  */
 record UnreadyNodes(DecisionIndex decisionIndex, ReportedResources reported) {
   void applyTo(WorkingSet working) {

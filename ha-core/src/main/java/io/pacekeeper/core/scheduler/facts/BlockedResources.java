@@ -17,13 +17,14 @@ import org.jspecify.annotations.Nullable;
  * The resources whose probe has failed on some node. A probe is the check of whether a resource is
  * already running, so these resources may be running there unseen.
  *
- * <p>They are never started or promoted, and normally not stopped or demoted. The exception is a
- * stop or demotion that a ticket or a target role demands, directly or through a resource that they
- * need. Otherwise one broken host would keep a site active after its ticket was revoked.
+ * <p>The cluster never starts or promotes such a resource, and normally does not stop or demote it.
+ * It does stop or demote the resource if a target role or a missing ticket requires that, for the
+ * resource itself or for one that it needs. Otherwise one broken host would keep a site active
+ * after the site's ticket was revoked.
  *
- * <p>A failed probe does not ban the node, and does not attract colocated resources. Nor does it
- * count as an active instance for {@code multiple-active} or for a revoked ticket. Older versions
- * do count it for tickets.
+ * <p>A failed probe has no other effect. It does not ban the resource from the node, or attract
+ * colocated resources. It does not count as an active instance for {@code multiple-active}, or when
+ * a ticket is revoked, although older versions count it in the latter case.
  */
 public final class BlockedResources {
   private final DecisionIndex decisionIndex;

@@ -15,14 +15,12 @@ import java.util.Map;
 
 /**
  * Chooses a node for each resource that could be running, but is not known to run anywhere. The
- * policy engine then assumes that the resource runs on that node.
+ * policy engine then assumes that the resource runs on that node. For a clone, the engine may
+ * assume {@link SupposedInstances} instead, even if some of the clone's instances are known to run.
  *
  * <p>If the resource has simply not been probed (checked) yet, the node is only a guess, and must
  * not cause other resources to move. For example, a maintenance ends before a database has been
  * probed. The database's colocated IP address then stays in place until the probe has answered.
- *
- * <p>For a clone, {@link SupposedInstances} may be assumed instead, also in addition to its known
- * instances.
  */
 public final class SupposedPlaces {
   private final DecisionIndex decisionIndex;

@@ -85,10 +85,14 @@ public record Vacancies(
   }
 
   /**
-   * Returns whether a promotion can stop waiting for the last primary's instance. Normally the wait
-   * ends once the instance has started, even if it has failed since. The wait also ends if the
-   * instance fails to start and its JVM has not restarted since it was the primary. It is then
-   * treated like any other failing primary.
+   * Returns whether a promotion can stop waiting for the last primary's instance. That is so in two
+   * cases:
+   *
+   * <ul>
+   *   <li>The instance has started, even if it has failed since.
+   *   <li>The instance fails to start in the same JVM in which it was the primary. The usual rules
+   *       for a failing primary then apply.
+   * </ul>
    */
   private static boolean hasAnswered(Copy copy) {
     return copy.isStarted() || (copy.failsToStart() ? copy.token() > 0 : hasFailedAfresh(copy));
