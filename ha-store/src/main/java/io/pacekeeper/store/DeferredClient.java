@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client that connects to the cluster when it is first needed. Thread-safe.
  *
- * <p>If connecting fails, the next call starts again with a new connection. The old one may have
- * been opened before the cluster existed. It would then not know the cluster's access lists, and
- * could not tell a mistyped name from an empty cluster.
+ * <p>If connecting fails, for example because the cluster does not exist yet, the next call opens a
+ * new connection. Reusing the old one would be wrong: a connection that is older than the cluster
+ * does not know the cluster's access lists, and cannot tell a mistyped name from an empty cluster.
  */
 public final class DeferredClient implements AutoCloseable {
   private final String cluster;

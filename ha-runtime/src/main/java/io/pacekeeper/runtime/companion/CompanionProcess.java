@@ -422,9 +422,11 @@ public final class CompanionProcess implements OuterGuard {
   }
 
   /**
-   * Sends the companion any new values of settings such as a password. Restarting the companion
-   * instead would leave the JVM unguarded at each new password. Call this method only when the
-   * companion has answered all messages, so that the write cannot block on a full pipe.
+   * Sends changed settings, such as a new password, to the running companion. This avoids a restart
+   * of the companion, during which the JVM would be unguarded.
+   *
+   * <p>Call this method only after the companion has answered all messages. The pipe is then empty,
+   * so the write cannot block.
    */
   private void sendChangedSettings(ChildProcess current) throws IOException {
     Map<String, String> changed = launch.changing().get();

@@ -78,7 +78,10 @@ final class JarCopies implements AutoCloseable {
 
   private @Nullable Path folder;
 
-  /** Whether all jars were ever copied. If so, the open copies are kept for later companions. */
+  /**
+   * Whether {@link #renew} has succeeded at least once. If so, a later failure leaves the copies
+   * open, because the next attempt can use them.
+   */
   private boolean complete;
 
   /**

@@ -27,8 +27,9 @@ public final class LostSettings {
               + "|cloud[._-]config[._-](uri|name|profile|label))([._\\[-].*)?");
 
   /**
-   * Matches properties whose name includes a map key, such as an attribute's name. They cannot be
-   * written as upper-case environment variables, because the key would lose its case and hyphens.
+   * Matches properties whose name contains a map key, such as
+   * {@code pacekeeper.attributes.rack-id}. An upper-case environment variable cannot set them,
+   * because the key would lose its case and hyphens.
    */
   private static final Pattern OF_A_MAP =
       Pattern.compile(
@@ -91,8 +92,9 @@ public final class LostSettings {
   }
 
   /**
-   * Returns a spelling of a property that no shell drops: the upper-case variable that Spring
-   * reads, or a command-line argument if there is no such variable.
+   * Returns how to pass a property so that no shell drops it. That is normally an upper-case
+   * variable, such as {@code SPRING_PROFILES_ACTIVE}. For a property with a map key, it is a
+   * command-line argument.
    */
   private static String forShells(String name) {
     if (OF_A_MAP.matcher(name).matches()) {

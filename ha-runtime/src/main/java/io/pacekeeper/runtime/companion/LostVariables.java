@@ -15,14 +15,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the environment variables that a parent shell of this JVM has received but not passed on.
- * For example, dash drops {@code spring.profiles.active}, because the name contains dots. A script
- * cannot detect the loss, because dash and BusyBox hide such variables from it.
+ * Finds the environment variables that a parent shell has dropped instead of passing them on to
+ * this JVM. For example, dash drops {@code spring.profiles.active}, because the name contains dots.
+ * A start script cannot detect the loss, because dash and BusyBox hide such variables from scripts.
  *
- * <p>This class reads the shells' environments from {@code /proc}, so it sees only shells that are
- * still running: the one that runs {@code pk-guard}, and those that wait for this JVM to exit. Most
- * lost variables do no harm, and only cause a warning. {@link LostSettings} refuses to start the
- * node without the important ones.
+ * <p>This class compares the JVM's environment with those of the shells, which it reads from
+ * {@code /proc}. That works only for shells that are still running: those that wait for this JVM to
+ * exit, and the one that runs the script {@code pk-guard}.
+ *
+ * <p>Most lost variables only cause a warning. If an important one is lost, {@link LostSettings}
+ * refuses to start the node.
  *
  * <p>See {@code docs/design/companion.md#containers}.
  */

@@ -9,9 +9,10 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Delays a fencing device's {@code on} until all running calls that switch the same host off have
- * returned. An {@code off} that has timed out may ignore its interrupt. If it took effect after a
- * successful {@code on}, the host would stay off without a warning.
+ * Keeps a fencing device's {@code on} from overtaking an earlier {@code off} for the same host. An
+ * {@code off} that times out is interrupted, but may keep running. If it took effect after the
+ * {@code on}, the host would stay off without a warning. So the {@code on} waits until the
+ * {@code off} has returned.
  */
 final class RunningCuts {
   private final ReentrantLock lock = new ReentrantLock();
@@ -23,8 +24,8 @@ final class RunningCuts {
    * same host off have returned. The timeout of the {@code on} interrupts that wait.
    */
   FencingResult inTurn(FencingCall call, DeviceCalls.Body body) throws Exception {
-    // Lock interruptibly: an "off" that has already timed out must not begin, because a later "on"
-    // may have run in the meantime.
+    // If this call has already timed out, its thread is interrupted, and this line throws. That
+    // keeps a delayed "off" from beginning after a later "on".
     lock.lockInterruptibly();
     try {
       while (call.action() == FencingAction.ON && isCutting(call)) {

@@ -15,13 +15,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes a failure of a Guava service's work from a failure of its stop. If {@code run()} or
- * {@code runOneIteration()} throws during the stop, Guava still calls {@code shutDown()}, but then
- * reports the exception in the same way as a failed stop.
+ * Finds out whether the stop of a Guava service has really failed. Guava reports two cases alike:
+ * that {@code shutDown()} has thrown, and that the service's work ({@code run()} or
+ * {@code runOneIteration()}) has thrown during the stop. In the second case Guava still calls
+ * {@code shutDown()}, so the service may have stopped properly.
  *
- * <p>If {@code shutDown()} throws too, Guava either adds that exception as a suppressed one, or
- * only logs it. So this class also listens to Guava's log while the service stops. If that log is
- * disabled, a failed stop cannot be ruled out, and every failure counts as a failed stop.
+ * <p>If both the work and {@code shutDown()} throw, Guava reports the work's exception. It either
+ * attaches the other one as suppressed, or only logs it. So this class also listens to Guava's log
+ * during the stop. If that log is disabled, every failure counts as a failed stop, to be safe.
  */
 final class FailedWork extends Handler implements AutoCloseable {
   private static final List<String> BASES =
@@ -49,8 +50,9 @@ final class FailedWork extends Handler implements AutoCloseable {
   }
 
   /**
-   * Returns the exception that made the stop fail. Returns null if the stop succeeded, and {@code
-   * failure} came from the service's work, such as {@code run()}.
+   * Returns the exception that made the stop fail, or null if only the service's work has thrown.
+   *
+   * @param failure the exception that Guava has reported during the stop
    */
   @Nullable Throwable ofTheStop(Throwable failure) {
     if (!isOfWork(failure) || !logs.stream().allMatch(FailedWork::reachesHandlers)) {
@@ -73,9 +75,9 @@ final class FailedWork extends Handler implements AutoCloseable {
   }
 
   /**
-   * Returns whether an exception comes from the service's work, such as {@code run()}, and not from
-   * its stop. The work can itself call the stop, so the stack trace may show both. The innermost
-   * method that Guava has called therefore decides.
+   * Returns whether an exception comes from {@code run()} or {@code runOneIteration()}. These
+   * methods can themselves stop the service, so a stack trace may contain several calls from Guava
+   * into the service. Only the innermost call counts.
    */
   private static boolean isOfWork(Throwable thrown) {
     StackTraceElement[] frames = thrown.getStackTrace();

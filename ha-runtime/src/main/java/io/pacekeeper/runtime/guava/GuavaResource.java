@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a {@link Service} of Guava as a resource.
  *
- * <p>A failed stop halts the JVM. Follow these rules, so that the node does not mistake another
- * failure for a failed stop:
+ * <p>A failed stop halts the JVM. If a service fails after it was asked to stop, the node assumes
+ * that the stop has failed, unless the stack trace shows otherwise. To avoid a needless halt:
  *
  * <ul>
- *   <li>If {@code stopAsync()} cancels the start of your {@code AbstractService}, call {@code
- *       notifyStopped()}, not {@code notifyFailed()}.
+ *   <li>If {@code stopAsync()} cancels the start of your {@code AbstractService}, call
+ *       {@code notifyStopped()}, not {@code notifyFailed()}.
  *   <li>If {@code startUp()}, {@code run()} or {@code runOneIteration()} rethrows an exception from
- *       another thread, wrap it in a new one. The node knows that an exception is not from the stop
- *       only if one of these methods is in its stack trace.
+ *       another thread, wrap it in a new exception, so that the stack trace shows your method.
  * </ul>
  *
- * <p>If your {@code AbstractService} polls {@code state()} to abandon a start, override {@code
- * doCancelStart()}. Otherwise the node calls {@code stopAsync()} only after the start has ended.
+ * <p>Normally, the node lets an {@code AbstractService} finish its start before it calls
+ * {@code stopAsync()}. To be told of a stop during the start, override {@code doCancelStart()}. You
+ * need that override even if your start only polls {@code state()}.
  */
 public final class GuavaResource {
   private static final SafeLog LOG = new SafeLog(GuavaResource.class);

@@ -96,8 +96,8 @@ public final class CpuThrottling implements AutoCloseable {
         now.readings().put(limit, reading);
       }
     }
-    // Compare with the newest sample that is at least one lease old. The younger samples may cover
-    // too little time, because this thread may have been throttled too.
+    // Compare with the newest sample that is at least one lease old, and drop the older ones. That
+    // sample may be much older than a lease, because throttling also delays this thread.
     Look first = looks.isEmpty() ? now : looks.removeFirst();
     while (!looks.isEmpty() && nanos - looks.getFirst().nanos() >= leaseNanos) {
       first = looks.removeFirst();

@@ -15,23 +15,30 @@ import org.jspecify.annotations.Nullable;
  * threads, the JVM writes class archives, and waits for native agents and for the garbage
  * collector.
  *
- * <p>Normally this class calls {@code Runtime.halt}, because scripts rely on its exit status. A
- * native {@code exit} would also make Java warn about native access in every application. If the
- * halt takes more than 350 ms, a watchdog thread kills the process, which exits with 137.
+ * <p>Normally this class calls {@code Runtime.halt}, which gives the exit status 79 that scripts
+ * rely on, and needs no native access. If the halt takes more than 350 ms, a watchdog thread sends
+ * SIGKILL to the process (status 137).
  *
- * <p>Two kinds of JVM need another way to end. A JVM that would write a class archive, as with
- * {@code -XX:ArchiveClassesAtExit}, skips {@code Runtime.halt}. A JVM that is process 1 or runs
- * outside Linux cannot kill itself after a slow halt. Both kinds end as follows:
+ * <p>That is not enough in two cases:
  *
  * <ul>
- *   <li>Java 25 makes a native exit with status 79. It warns of native access unless it has {@code
- *       --enable-native-access=ALL-UNNAMED}. If that access is denied, it ends like Java 17.
- *   <li>Java 17 on Linux sends itself SIGKILL, and exits with 137.
- *   <li>Java 17 as process 1 of a container causes a SIGBUS, and exits with 135. That needs a
- *       writable {@code java.io.tmpdir} and the module {@code jdk.unsupported}.
- *   <li>Any other JVM exits with 79, but only when {@code Runtime.halt} has finished, so a service
- *       can run twice.
+ *   <li>The JVM would write a class archive, as with {@code -XX:ArchiveClassesAtExit}. The write
+ *       would pause the watchdog thread too, so this class does not call {@code Runtime.halt}
+ *       first.
+ *   <li>The halt is slow, and the JVM cannot send itself SIGKILL, because it is process 1 or runs
+ *       outside Linux.
  * </ul>
+ *
+ * <p>In these cases, the first available of these ways ends the process:
+ *
+ * <ol>
+ *   <li>A native exit (status 79), on Java 25 unless native access is denied. Java prints a warning
+ *       unless it has {@code --enable-native-access=ALL-UNNAMED}.
+ *   <li>SIGKILL (status 137), on Linux unless the JVM is process 1.
+ *   <li>A deliberate SIGBUS (status 135), for process 1 of a container. It needs a writable
+ *       {@code java.io.tmpdir} and the module {@code jdk.unsupported}.
+ *   <li>{@code Runtime.halt}, however long it takes. A service can then run twice.
+ * </ol>
  *
  * <p>See {@code docs/design/companion.md#halting-in-time}.
  */

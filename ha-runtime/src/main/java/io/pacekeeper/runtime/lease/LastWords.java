@@ -16,15 +16,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports why the JVM is being halted: to the companion, on standard error and in the log. Each of
- * these can block, so a separate thread writes them, and the halt waits for that thread only
- * briefly.
+ * these can block, so a separate thread writes the report, and the halt waits for that thread only
+ * briefly. If the JVM has no time to print the cause, the companion prints it.
  *
- * <p>Reporting the cause allocates no memory. Even a string literal allocates when it is first
- * used, so the texts are prepared in advance. Further details do need memory, so they are left out
- * if memory is short. A full garbage collection would pause the halting thread too.
+ * <p>The heap may be full, and an allocation could then trigger a garbage collection that delays
+ * the halt. So the cause is reported without allocating memory. Its texts are prepared in advance,
+ * because even a string literal allocates when it is first used.
  *
- * <p>The report also names the line of code that was still running, unless the JVM was paused or
- * its heap is full. If the JVM has no time to print the cause, the companion prints it.
+ * <p>Further details need memory, and are left out if memory is short. One such detail is the line
+ * of code that was still running. That line is also left out if a pause of the JVM has made the
+ * halt late.
  *
  * <p>See {@code docs/design/companion.md#saying-why}.
  */

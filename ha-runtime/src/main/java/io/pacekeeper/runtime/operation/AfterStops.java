@@ -8,9 +8,11 @@ import java.util.concurrent.TimeoutException;
 
 /**
  * A future that completes only after all resources of a node have stopped, such as the result of
- * {@code leave()}. A service's stop normally waits for the service's timer tasks. If such a task
- * blocked on this future, the two would deadlock. So this future registers each thread that blocks
- * on it, and stops do not wait for those threads.
+ * {@code leave()}.
+ *
+ * <p>It prevents a deadlock. A service's stop waits for the service's timer tasks, but one of those
+ * tasks may be blocked on this future, and so be waiting for the stop. This future therefore
+ * registers each thread that blocks on it, and a stop does not wait for a registered thread.
  */
 final class AfterStops<T> extends CompletableFuture<T> {
   private final RunningOperations operations;

@@ -39,9 +39,9 @@ final class FailureTraces {
   }
 
   /**
-   * Warns that an operation stopped waiting for a future whose work may continue. Unlike other
-   * repeated failures, this one is a warning every time, because each occurrence can leave another
-   * instance of the service running.
+   * Warns that a start or promotion has stopped waiting for a future, whose work may go on in the
+   * background. The warning is repeated every time, because each such future can leave another copy
+   * of the service running.
    */
   private void leftAFuture(OperationCall call, String place) {
     log.warn(

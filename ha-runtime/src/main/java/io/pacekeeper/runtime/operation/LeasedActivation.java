@@ -220,8 +220,8 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   }
 
   /**
-   * Remembers the start or promotion that created this activation, for {@link #endEarly}. Called
-   * before the application's method begins.
+   * Remembers the start or promotion that created this activation, so that the activation can tell
+   * whether that call was interrupted. Called before the application's method begins.
    */
   void grantedIn(OperationCall call) {
     grantingCall = call;
@@ -237,8 +237,9 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   public Duration endEarly() {
     OperationCall call = grantingCall;
     Long end = call == null ? null : call.beginEarlyEnd();
-    // The node sets a deadline when it interrupts the call. If the application itself has
-    // interrupted the thread, there is none, so use the default timeout.
+    // If the node has interrupted the call, it has also set a deadline for the stop. If the
+    // application has interrupted the thread itself, no deadline is set, so use the default
+    // timeout.
     stopEndsAtNanos =
         end != null ? end : timer.nanoTime() + OperationDefinition.DEFAULT_TIMEOUT.toNanos();
     revoke();

@@ -17,7 +17,8 @@ final class OperationCall {
   private final ReentrantLock lock = new ReentrantLock();
 
   /**
-   * The thread that runs the application's code. The lock guards this field and the following ones.
+   * The thread that runs the application's code. This field and the following ones are guarded by
+   * the lock.
    */
   private @Nullable Thread thread;
 
@@ -138,8 +139,9 @@ final class OperationCall {
   }
 
   /**
-   * Prepares this interrupted start or promotion to call the stop or demote method on its own
-   * thread. Blocks further interrupts, so that the start's timeout cannot interrupt that method.
+   * Shields this call from further interrupts. An interrupted start or promotion may go on to run
+   * the stop or demote method on the same thread, and the start's timeout must not interrupt that
+   * method.
    *
    * @return the time by which this call should return, or null if the node has not interrupted it
    */

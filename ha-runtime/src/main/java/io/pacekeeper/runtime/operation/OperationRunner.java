@@ -17,8 +17,9 @@ public interface OperationRunner {
   void interrupt(long id);
 
   /**
-   * Like {@link #interrupt(long)}, but the argument can also carry the resource's stop timeout. A
-   * runner overrides this method to tell an interrupted start how much time it has left.
+   * Interrupts an operation. The default implementation just calls {@link #interrupt(long)}. An
+   * override can use the stop timeout in the argument to tell an interrupted start how much time it
+   * has left.
    */
   default void interrupt(Effect.InterruptOperation interruption) {
     interrupt(interruption.id());

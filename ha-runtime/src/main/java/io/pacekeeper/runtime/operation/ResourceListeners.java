@@ -17,9 +17,9 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
 /**
- * Notifies the listeners that each watch a single resource. If the shard {@code tenants:3} starts,
- * that name is queued for the listeners of {@code tenants}. The listener thread later looks up only
- * the queued names, so its work does not grow with the number of other resources or shards.
+ * Notifies listeners that each watch one resource. When the shard {@code tenants:3} starts, for
+ * example, this class queues that name for the listeners of {@code tenants}. The listener thread
+ * later checks only the queued names, so it never has to scan all resources and shards.
  */
 final class ResourceListeners {
   private static final SafeLog LOG = new SafeLog(ActiveResources.class);
@@ -118,7 +118,7 @@ final class ResourceListeners {
     for (String name : registration.taken) {
       now.putAll(active.instances(name));
     }
-    // If a whole resource was queued, check each of its active instances too.
+    // A queued name such as "tenants" stands for all its active instances, so add their names.
     registration.taken.addAll(now.keySet());
     for (String name : registration.taken) {
       Rights before = registration.told.get(name);

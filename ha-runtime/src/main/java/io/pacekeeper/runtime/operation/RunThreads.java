@@ -12,18 +12,17 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads for the runs of jobs. Each thread executes only one run, so that no run inherits
- * thread locals.
+ * Provides the threads on which jobs run. Each run gets a new thread, so that it inherits no thread
+ * locals from an earlier run.
  *
- * <p>A JVM starts threads one at a time, and waits until each has been scheduled. That would delay
- * jobs that are due together. A run first has to be recorded in the store anyway, so its thread can
- * be started during that write.
+ * <p>A JVM starts threads one at a time, which would delay jobs that are due together. To hide that
+ * delay, a run's thread is started while the run is being recorded in the store, and then waits for
+ * its task. The thread is not started even earlier, before the due time, because the setting
+ * {@code jobThreads} would then no longer limit the number of threads.
  *
- * <p>Each waiting thread is woken directly, and finds its task without a lock. Threads that wait on
- * one monitor would wake each other in turn, which takes milliseconds each on a busy machine.
- *
- * <p>The thread is never started before the due time, because {@code jobThreads} would then not
- * limit the number of threads.
+ * <p>A waiting thread is handed its task directly, and is woken with {@code unpark}. With a shared
+ * lock, the threads would wake up one after another, which takes milliseconds each on a busy
+ * machine.
  */
 final class RunThreads {
   /** How long a thread waits for a run that may never begin. */
@@ -34,7 +33,8 @@ final class RunThreads {
   private final Duration keepUnused;
   private volatile boolean closed;
 
-  // Guarded by this. One of the two queues is always empty.
+  // Guarded by this. Threads wait for tasks in "parked", and tasks wait for threads in "waiting",
+  // so at least one of the two queues is empty.
   private final Deque<Spare> parked = new ArrayDeque<>();
   private final Deque<Runnable> waiting = new ArrayDeque<>();
   private int toStart;
@@ -64,7 +64,10 @@ final class RunThreads {
     return task;
   }
 
-  /** Returns the thread to wake, or null if the task has to wait for one that starts. */
+  /**
+   * Hands a task to a parked thread, and returns that thread so that the caller can wake it. If no
+   * thread is parked, queues the task and returns null.
+   */
   private synchronized @Nullable Thread assign(Runnable task) {
     Spare spare = parked.poll();
     if (spare != null) {
@@ -96,7 +99,7 @@ final class RunThreads {
     return --toStart;
   }
 
-  /** Gives the calling thread a task that waits, or else lists it for the next one. */
+  /** Gives a newly started thread the first queued task, or adds the thread to {@link #parked}. */
   private synchronized void arrive(Spare spare) {
     spare.thread = Thread.currentThread();
     spare.task = waiting.poll();
@@ -107,7 +110,7 @@ final class RunThreads {
     }
   }
 
-  /** Takes a thread off the list, unless it has just got a task. */
+  /** Removes a thread from {@link #parked}, unless it has just been given a task. */
   private synchronized void giveUp(Spare spare) {
     if (spare.task == null) {
       parked.remove(spare);
@@ -115,7 +118,7 @@ final class RunThreads {
     }
   }
 
-  /** The work of one thread, which may begin before it has a task. */
+  /** A thread that is started in advance, waits for one task, and runs it. */
   private final class Spare implements Runnable {
     private @Nullable Thread thread;
     private volatile @Nullable Runnable task;
@@ -128,7 +131,7 @@ final class RunThreads {
       }
       Runnable given = task;
       if (given != null) {
-        // An interrupt of the waiting thread was not meant for the run.
+        // Clear any interrupt that arrived during the wait, because it was not meant for the run.
         Thread.interrupted();
         given.run();
       }
@@ -144,7 +147,7 @@ final class RunThreads {
           LockSupport.parkNanos(this, until - System.nanoTime());
         }
       } catch (OutOfMemoryError e) {
-        // This only ends the wait, because a task may count on this thread.
+        // Stop waiting, but do not let the thread die: it may already have been given a task.
       }
     }
   }

@@ -19,8 +19,8 @@ public final class RunningOperations {
   private final Map<Thread, Call> calls = new ConcurrentHashMap<>();
 
   /**
-   * The application's threads that are waiting for operations of this node to end. Each thread's
-   * predicate takes a resource and an operation, and returns whether the thread is waiting for it.
+   * The application's threads that are blocked until operations of this node end. Each value tests
+   * whether its thread is waiting for a given operation of a given resource.
    */
   private final Map<Thread, BiPredicate<String, Operation>> waiters = new ConcurrentHashMap<>();
 

@@ -7,14 +7,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Ends the tasks of an activation's timer after a stop or demotion, so that they do not overlap the
- * service's next start on another node. A service cannot wait for its tasks itself: a cancelled
- * task's future reports that it is done even while the task is still running, and that task can
- * schedule another one.
+ * Ends the tasks of an activation's timer after a stop or demotion, so that none is still running
+ * when the service starts on another node. This is part of the stop or demotion, and must finish
+ * within that operation's timeout.
  *
- * <p>The wait for the tasks is part of the stop or demotion, so the timeout of that operation
- * applies. Pacekeeper's own timer tasks for a job are not awaited, because cancelling an SQL
- * statement can hang for as long as the database does.
+ * <p>A service cannot reliably do this itself. The future of a cancelled task reports that it is
+ * done even while the task is still running, and that task can schedule another one.
+ *
+ * <p>Pacekeeper also schedules timer tasks of its own for a job, for example to cancel an SQL
+ * statement. The stop does not wait for those, because they can hang for as long as the database
+ * does.
  */
 final class TimerTasks {
   /** How often to check whether a task is itself waiting for the stop, which would deadlock. */

@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Wraps the work of a thread that a node cannot do without, and runs that work again after any
- * exception or error, until it returns normally. While the heap is full, any allocation can throw,
- * even in a {@code catch} block, so create this object before it is needed.
+ * Keeps an essential thread of a node alive: if the wrapped work throws any exception or error, it
+ * is run again, until it returns normally. Create this object in advance and not in a {@code catch}
+ * block, because the heap may be full by then.
  *
  * <p>See {@code docs/design/zookeeper.md#dead-threads}.
  */

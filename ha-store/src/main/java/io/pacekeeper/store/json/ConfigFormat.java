@@ -35,9 +35,10 @@ final class ConfigFormat {
   private static final String NEWER_RESOURCES = "resourcesOfFeatureSet5";
 
   /**
-   * The JSON field for jobs that are declared inside a service. They are stored apart from other
-   * resources, so that a DC with Pacekeeper 0.10.0 ignores them. Otherwise that DC would move the
-   * service to the nodes that have the job's code, and promote a replica there even if it lags.
+   * The JSON field for jobs that are declared inside a service. They have their own field so that a
+   * DC with Pacekeeper 0.10.0 does not see them. That version lets such a job pull its service to
+   * the nodes that have the job's code, which could promote an outdated replica on one of those
+   * nodes.
    */
   private static final String JOBS_OF_SERVICES = "jobsOfServices";
 

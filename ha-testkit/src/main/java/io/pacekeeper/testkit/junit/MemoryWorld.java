@@ -34,8 +34,9 @@ import org.jspecify.annotations.Nullable;
  * An in-memory store, and a simulated clock that advances only while the test waits for something.
  * The nodes' controllers run on the test's thread.
  *
- * <p>The clock cannot jump straight to the next event of interest, such as a health check. A
- * controller reveals only its earliest timer, and that is usually the next renewal of its lease.
+ * <p>The clock advances in small steps even if the test waits for a distant event, such as a health
+ * check. The reason is that a controller reveals only its earliest timer, which is usually the next
+ * renewal of its lease.
  */
 final class MemoryWorld implements World {
   private static final Instant DEFAULT_START = Instant.parse("2026-01-01T00:00:00Z");

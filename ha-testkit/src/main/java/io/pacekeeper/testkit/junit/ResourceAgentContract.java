@@ -51,8 +51,8 @@ public abstract class ResourceAgentContract {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
   /**
-   * An interrupted start must not make the service active after the stop. The test watches for that
-   * for twice as long as a normal start takes, plus this time.
+   * The test checks that an interrupted start does not make the service active later, after the
+   * stop. It keeps checking for twice the duration of a normal start, plus this time.
    */
   private static final Duration LATE_WORK = Duration.ofMillis(100);
 
@@ -69,8 +69,9 @@ public abstract class ResourceAgentContract {
   private final List<Made> made = new ArrayList<>();
 
   /**
-   * If true, {@link #agentOf} returns lazy agents, which all use the service object that was
-   * created last. See {@link #wrappedSuccessor}.
+   * Set by {@link #wrappedSuccessor} to make several agents share one service object.
+   * {@link #agentOf} then returns agents that bind to the newest service object when they are first
+   * called.
    */
   private boolean sharing;
 
@@ -249,11 +250,13 @@ public abstract class ResourceAgentContract {
   }
 
   /**
-   * Returns a second agent for a service object that was already started and stopped, for a test
-   * whose {@link #newAgent} wraps the result of {@link #agentOf}. Only {@code newAgent} can create
-   * that wrapper, but each call also creates a new service object, and the test may observe only
-   * the newest one. So this method calls {@code newAgent} twice, and makes both agents use the
-   * second service object.
+   * Returns an agent whose service object has already been started and stopped by another agent.
+   * Used if the test's {@link #newAgent} wraps the result of {@link #agentOf}.
+   *
+   * <p>The two agents must share one service object, but each call of {@code newAgent} creates a
+   * new object, and only that method can create the wrapper. So this method calls it twice, and
+   * binds both agents to the second object. The first object would not do, because the test may
+   * observe only the newest one.
    */
   private Instance wrappedSuccessor() throws Exception {
     sharing = true;
@@ -265,7 +268,7 @@ public abstract class ResourceAgentContract {
       stop(first);
       return second;
     } catch (Exception | AssertionError e) {
-      // The test's wrapper cannot share a service, so use a new service object instead.
+      // The test's wrapper does not work with a shared service object. Fall back to a new object.
       sharing = false;
       stopAgents();
       return create();

@@ -26,12 +26,16 @@ import org.jspecify.annotations.Nullable;
  * Runs the services' code as tasks on separate threads, and makes the test wait until each task has
  * returned. A service therefore takes no simulated time, and events have the same order each time.
  *
- * <p>Simulated time continues before a task has returned if the task exceeds a timeout in real
- * time, and so counts as hung. Time also continues if tasks are blocked while checkpoints are being
- * saved, because the tasks may be waiting for that save.
+ * <p>The test stops waiting for a running task, and lets simulated time pass, in two cases:
  *
- * <p>A method with Spring advice runs on a {@link ProxyThread}. This class treats that thread as
- * part of the task that is waiting for it.
+ * <ul>
+ *   <li>The task has exceeded a timeout in real time, and so counts as hung.
+ *   <li>The tasks are blocked while a checkpoint is being saved. They may be waiting for that save,
+ *       which needs the simulation to go on.
+ * </ul>
+ *
+ * <p>A task hands a method with Spring advice to a {@link ProxyThread}, and waits for it. This
+ * class treats the two threads as one task.
  */
 final class TurnThreads implements ServiceThreads {
   /** The node of a thread, which every thread that it starts inherits, virtual ones included. */
@@ -60,8 +64,8 @@ final class TurnThreads implements ServiceThreads {
   private final AtomicInteger openSaves = new AtomicInteger();
 
   /**
-   * The number of tasks in {@link #awaitInRealTime}. That method has its own timeout, so the time
-   * spent there does not count towards the timeout for hung tasks.
+   * The number of tasks that are in {@link #awaitInRealTime}. While there are any, the timeout for
+   * hung tasks is suspended, because that method has its own timeout.
    */
   private final AtomicInteger openStages = new AtomicInteger();
 
@@ -115,12 +119,12 @@ final class TurnThreads implements ServiceThreads {
   }
 
   /**
-   * A task that is parked until a future completes.
+   * A task that is parked until a future completes or the task is interrupted.
    *
    * @param thread the parked thread, which is the task's own thread or its {@link ProxyThread}
-   * @param interrupts how often the task had been interrupted when it parked. The count is needed
-   *     to detect a new interrupt, because no thread has its interrupt flag set while the task is
-   *     forwarding the interrupt to its proxy thread
+   * @param interrupts the task's count of interrupts when it parked. A higher count means that the
+   *     task is about to wake up. The interrupt flags alone can miss that, because the task's
+   *     thread clears its own flag before it interrupts the proxy thread
    */
   private record Pause(Thread thread, Future<?> until, int interrupts) {}
 
@@ -257,9 +261,9 @@ final class TurnThreads implements ServiceThreads {
   }
 
   /**
-   * Parks until the future is done, the thread is interrupted or the node is killed. Leaves the
-   * interrupt flag set, because the flag tells the test to wait for this task, which is not yet
-   * counted in {@link #running} again.
+   * Parks until the future is done, the thread is interrupted or the node is killed. Does not clear
+   * the interrupt flag: until the task is counted in {@link #running} again, that flag tells the
+   * test that the task has woken up and must be waited for.
    */
   private void parkUntil(Future<?> until) {
     while (!until.isDone() && !Thread.currentThread().isInterrupted() && !group.killed) {

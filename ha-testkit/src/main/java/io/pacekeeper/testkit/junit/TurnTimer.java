@@ -67,8 +67,9 @@ record TurnTimer(World world, Timeline process, TurnThreads threads) implements 
   }
 
   /**
-   * Throws if the node was killed or the test has ended. The node ignores interrupts while it waits
-   * for the CompletionStage of a service's method, so only this exception can end that wait.
+   * Throws if the node was killed or the test has ended, to end a thread's wait for the
+   * {@code CompletionStage} of a service's method. An interrupt cannot end that wait, because the
+   * node ignores it and waits again.
    */
   private void requireLiving() {
     if (threads.hasEnded()) {
@@ -77,8 +78,8 @@ record TurnTimer(World world, Timeline process, TurnThreads threads) implements 
   }
 
   /**
-   * Wakes the waiting task without blocking the current thread. The current thread may be an event
-   * loop, which the service needs for its next operation.
+   * Wakes the waiting task, but does not wait for it to finish, as {@link TurnThreads#wake} would.
+   * The current thread may be the service's event loop, and the woken task may need that loop.
    */
   private void wakeWithoutBlocking(Thread caller) {
     LockSupport.unpark(caller);

@@ -18,15 +18,15 @@ record ConnectString(String servers, String path) {
   private static final String FORM = "the ZooKeeper servers are written as host:port,host:port";
 
   /**
-   * Matches a host name or an IPv6 address with an optional port. The port is not validated here.
-   * An entry of the connect string that does not match can never be a valid server.
+   * Matches an entry of the connect string that could be a server: a host name or an IPv6 address,
+   * with an optional port. It does not check that the port is valid.
    */
   private static final Pattern SERVER =
       Pattern.compile("\\s*([^:@=]*(:[^:@=]*)?|\\[?[\\p{XDigit}:.]+(%[\\w.-]+)?]?(:\\d+)?)\\s*");
 
   /**
-   * Finds signs that a text is a URL, namely a query or a login. ZooKeeper itself would accept such
-   * a text as a path.
+   * Finds a URL's query or login in the path of a connect string. ZooKeeper would accept them as
+   * part of the path, so a mistyped URL would go unnoticed.
    */
   private static final Pattern PART_OF_A_URL = Pattern.compile("(?i)\\?|password=|@[\\w.-]+:\\d");
 
@@ -53,7 +53,8 @@ record ConnectString(String servers, String path) {
     List<String> entries = List.of(servers.split(",", -1));
     List<String> usable = entries.stream().filter(SERVER.asMatchPredicate()).toList();
     if (usable.size() < entries.size()) {
-      // A remaining entry without a port could be part of a password that contains a comma.
+      // A password with a comma is split across entries, as in "user:ab,cd,ef@host". So an entry
+      // without a port, such as "cd", could be part of a password.
       if (usable.isEmpty() || !usable.stream().allMatch(one -> one.contains(":"))) {
         throw refusal(
             text,

@@ -20,12 +20,13 @@ import org.apache.zookeeper.client.StaticHostProvider;
  *   <li>If a host name has several addresses, they are tried in turn.
  * </ul>
  *
- * <p>The client leaves a server that stops answering even if the connect string has only one entry,
- * because that entry may lead to several servers, as a load balancer does. If the balancer picks
- * the same server again, that costs one more connect timeout, which is an eighth of the lease.
+ * <p>A node leaves a server that has not answered for a quarter of the lease. That is useful even
+ * if the connect string has only one entry, because the entry may be a load balancer. If the
+ * balancer picks the silent server again, the node loses one connect timeout, which is an eighth of
+ * the lease.
  *
- * <p>If every server needs over a quarter of the lease for a write, the nodes keep changing
- * servers. That does little harm, because their leases are then about to expire anyway.
+ * <p>If all servers are that slow, the nodes keep changing servers. That does little harm, because
+ * their leases are then about to expire anyway.
  */
 final class EnsembleServers implements HostProvider {
   private final HostProvider servers;

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * server. Those servers share no data, so each would hold its own cluster, and every service would
  * run twice. Not thread-safe.
  *
- * <p>Several addresses do not prove that, because one server may be behind a relay or on two
- * networks. So this class sends ZooKeeper's status command {@code srvr}, and reports a problem only
- * if the answers prove it. A standalone server logs each such command at the level {@code INFO}.
+ * <p>Counting addresses is not enough, because one server can have several, for example on two
+ * networks. So this class repeatedly sends ZooKeeper's status command {@code srvr}, and reports a
+ * problem only if the answers cannot all come from one server. A standalone server logs each such
+ * command at the level {@code INFO}.
  *
  * <p>See {@code docs/design/zookeeper.md#servers-that-form-no-ensemble}.
  */

@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A clock for a standalone node, whose monotonic time stands still while the JVM is paused, as by a
  * breakpoint, Ctrl-Z or a sleeping laptop. The lease and the timeouts therefore do not expire
- * during a pause. A thread reads the clock often, and treats a gap between two readings as a pause.
- * Pauses are left out only while the node is alone in its cluster.
+ * during a pause. A thread reads the clock every 50 ms, and a gap of over 250 ms counts as a pause.
+ * The clock skips pauses only while the node is alone in its cluster, because other nodes would see
+ * its lease expire in real time.
  *
  * <p>The controller, the watchdog thread and the services' timers use this clock. Job schedules and
  * the application's own waits follow real time.

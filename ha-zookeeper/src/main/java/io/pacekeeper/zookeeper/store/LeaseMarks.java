@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  * check when a znode was created, but it can check that a znode exists. So a lease is created with
  * a randomly named child, its mark, and a transaction that depends on the lease checks that child.
  *
- * <p>A client may read a lease without listing its children, so the lease's content also contains
- * the name of the mark. A lease that has a child but lacks that name counts as unreadable.
+ * <p>The lease's content repeats the mark's name, so that a client learns the name without listing
+ * the children. If a lease has a child, but its content names no mark, the client treats the lease
+ * as unreadable.
  */
 public final class LeaseMarks {
   /** No lease has this mark, so its check fails. */

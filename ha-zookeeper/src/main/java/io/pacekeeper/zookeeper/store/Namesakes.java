@@ -20,17 +20,19 @@ import org.apache.zookeeper.ZooKeeper;
  * Prevents a wrong path in the connect string from creating a second cluster of the same name.
  * Thread-safe.
  *
- * <p>Before a node creates its cluster, it looks for a cluster of the same name where the user may
- * have meant it to be, and refuses if it finds one:
+ * <p>Before a node creates its cluster, it looks for a cluster of that name in the places that the
+ * user may have meant, and refuses if it finds one:
  *
  * <ul>
- *   <li>With {@code zk1:2181/prod}, it looks in the chroot {@code /prod} and in the default chroot.
- *   <li>With {@code zk1:2181}, it looks below paths such as {@code /prod}, which the user may have
- *       left out.
+ *   <li>The connect string {@code zk1:2181/prod} puts the cluster into {@code /prod/pacekeeper}.
+ *       The node looks in {@code /prod} and in {@code /pacekeeper}.
+ *   <li>The connect string {@code zk1:2181} puts the cluster into {@code /pacekeeper}. The node
+ *       looks in places such as {@code /prod/pacekeeper}, in case the user has forgotten
+ *       {@code /prod}.
  * </ul>
  *
- * <p>A node with an explicit chroot only logs a warning, because staging and production may use the
- * same name under different chroots.
+ * <p>If the user has set the chroot explicitly, the node warns instead of refusing, because staging
+ * and production may use the same cluster name under different chroots.
  */
 final class Namesakes {
   private static final BackgroundLog log = new BackgroundLog(Namesakes.class);
@@ -47,8 +49,8 @@ final class Namesakes {
   private final ZooKeeperOptions options;
 
   /**
-   * Whether this client has found or created its cluster. If so, it may create the cluster again
-   * without a search after ZooKeeper has lost its data.
+   * Whether this client has found or created its cluster before. If so, its path is known to be
+   * right, and it skips the search when it recreates the cluster after ZooKeeper has lost its data.
    */
   private volatile boolean hasHadCluster;
 

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * {@code noCredentials}, or if all servers are on loopback. Each store connection has its own
  * instance. Thread-safe.
  *
- * <p>A node without agents may join an existing open cluster, such as one that an older version has
- * created. If ZooKeeper then loses its data, that node may create the cluster again, but a newly
- * started JVM may not.
+ * <p>A node without agents may join an open cluster that already exists, such as one that an older
+ * Pacekeeper has created. Having joined, that node may also recreate the open cluster if ZooKeeper
+ * loses its data. The node loses that right when its JVM restarts.
  */
 final class OpenClusterGuard {
   private static final String SETTING = "noCredentials(true) or pacekeeper.no-credentials=true";
@@ -46,8 +46,8 @@ final class OpenClusterGuard {
    * Returns why a missing znode must not be created with this access list, or null if it may be.
    */
   synchronized @Nullable String refusalToCreate(String path, List<ACL> list) {
-    // Creating the folder of leases also counts as creating a cluster, because ZooKeeper's
-    // administrator may have created the cluster's empty root znode in advance.
+    // ZooKeeper's administrator may have created the cluster's root znode in advance. The cluster
+    // then comes into being when its folder of leases is created, so check that path too.
     boolean createsCluster = path.equals(paths.root()) || path.equals(paths.container(Kind.LEASE));
     if (!createsCluster || !AccessTracker.isOpen(list) || wasOpen || mayBeOpen()) {
       return null;
@@ -80,8 +80,8 @@ final class OpenClusterGuard {
    * Records that the node runs external agents. Throws if the node has already joined an open
    * cluster in which agents are not allowed.
    *
-   * @param zooKeeper the client if it is connected, or null. It is used to check that the cluster
-   *     is still open before this method throws
+   * @param zooKeeper the connected client, or null. Before throwing, this method uses the client to
+   *     check whether the cluster has been protected in the meantime
    */
   void admitAgents(@Nullable ZooKeeper zooKeeper) {
     if (tryToAdmitAgents()) {

@@ -48,18 +48,20 @@ import java.util.SortedMap;
  *       --meta --get-parameter} for the settings of the caller's clone.
  * </ul>
  *
- * <p>Each call of a tool reads the whole cluster. That is impossible if the node's JVM does not
- * answer, the node's disk is full, or another node's data in the store is damaged. The call then
- * waits until the agent's action times out. A call from a stop, a demotion or a daemon fails with
- * status 102 instead, which takes about 20 s if the JVM does not answer.
+ * <p>Each call of a tool asks the node's JVM to read the whole cluster. That is impossible if the
+ * JVM does not answer, the node's disk is full, or another node's data in the store is damaged. The
+ * call then normally waits until the agent's action times out. A call from a stop, a demotion or a
+ * daemon does not wait that long: it fails with status 102, after about 20 s if the JVM does not
+ * answer.
  *
  * <p>A call usually notices at once that the store is unreachable, but needs 4 s if the store has
  * only just stopped answering. Allow for those 4 s in the timeouts of monitors.
  *
- * <p>If an instance calls a tool in an unsupported way, the node attribute
- * {@code #unsupported-INSTANCE} shows the first such call. A call from a stop, or from a probe that
- * finds nothing running, is only logged. The status also warns if a script calls a tool by its path
- * in {@code /usr/sbin}. A plain {@code cibadmin -Q} causes no warning.
+ * <p>The status warns if an agent calls a tool in an unsupported way, or by its path in
+ * {@code /usr/sbin}. The node attribute {@code #unsupported-INSTANCE} shows an instance's first
+ * unsupported call. If that call comes from a stop, or from a probe (a single check) that finds
+ * nothing running, it is only logged. A plain {@code cibadmin -Q} is unsupported too, but causes no
+ * warning, because the agents' shell library calls it without needing the result.
  *
  * <h2>Attributes and promotion scores</h2>
  *
@@ -67,30 +69,37 @@ import java.util.SortedMap;
  * characters. The transient attributes of a node may have 32,000 characters in total, and so may
  * its permanent ones.
  *
- * <p>If a resource keeps running in maintenance while its node restarts, only two kinds of
- * transient attributes are restored: those that a non-promotable resource has set on its own node
- * without dampening, and the score of an instance that is still promoted. A replica's score is not
- * restored, because the replica may have fallen behind.
+ * <p>A node's restart normally clears its transient attributes. If a resource keeps running in
+ * maintenance during the restart, two kinds are restored:
  *
- * <p>A permanent promotion score also counts for a stopped instance, but a transient score
- * overrides it. While there is one primary and it is healthy, another instance's permanent score is
- * ignored if it equals the primary's score. Such a score is probably left over from the time when
- * that instance was the primary.
+ * <ul>
+ *   <li>Attributes that a non-promotable resource has set on its own node without dampening.
+ *   <li>The promotion score of an instance that is still the primary. A replica's score is not
+ *       restored, because the replica may have fallen behind.
+ * </ul>
+ *
+ * <p>For promotion scores, the precedence is reversed: a transient score overrides a permanent one.
+ * A permanent score counts even while its instance is stopped. It is ignored if it equals the score
+ * of another instance that is the only primary and is healthy, because it is then probably left
+ * over from the time when its own instance was the primary.
  *
  * <h2>Notifications</h2>
  *
- * <p>With {@code notify=true}, each notification, start, stop, promotion and demotion gets lists of
- * the instances that take part in the current transition, which is Pacemaker's word for a planned
- * series of actions. A new transition begins after a failure, or when another primary is chosen. If
- * a further instance starts or stops, it is only added to the lists. An instance is notified before
- * its own demotion and stop, even if it has failed or there is no DC. The stop after a failed probe
- * is announced as part of a restart.
+ * <p>A transition is Pacemaker's word for a planned series of actions. With {@code notify=true},
+ * each notification, start, stop, promotion and demotion gets lists of the instances that take part
+ * in the current transition. A new transition begins after a failure, or when another primary is
+ * chosen. If one more instance starts or stops during a transition, it is added to the lists, and
+ * the transition goes on.
  *
- * <p>A promotion waits for the instances that began to start while there was no primary, but not
- * for a start that began under the former primary. The promotion always waits for an instance with
- * a permanent score, because that instance may be the only one with the last writes. During a
- * promotion, no other instance is demoted or promoted. The first monitor of the new primary runs
- * right after its promotion.
+ * <p>An instance is notified before its own demotion and stop, even if it has failed or there is no
+ * DC. The stop after a failed probe is announced as part of a restart.
+ *
+ * <p>A promotion waits for another instance's start if that start began while there was no primary.
+ * It does not wait for a start that began under the former primary, unless the starting instance
+ * has a permanent score. Such an instance may be the only one with the last writes.
+ *
+ * <p>During a promotion, no other instance is demoted or promoted. The first monitor of the new
+ * primary runs right after its promotion.
  *
  * <h2>Differences from Pacemaker 2.1.5</h2>
  *

@@ -39,8 +39,9 @@ final class JobMeters implements AutoCloseable {
   private boolean closed;
 
   /**
-   * Whether the resource is active as a numbered instance, such as a shard. Such a resource cannot
-   * be a job, so {@link #addIfJob} skips looking up its activation, which would scan all instances.
+   * Whether the resource is active as a numbered instance, such as a shard, and so cannot be a job.
+   * This flag saves {@link #addIfJob} from looking up the activation again, which would scan all
+   * instances.
    */
   private boolean numbered;
 

@@ -12,12 +12,12 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Tracks, by resource, the timers that Micrometer's observation handler creates for a node's
- * operations, so that they can be removed with their resource. A listener records each timer when
- * it is registered, because searching a registry scans all its meters.
+ * Tracks the timers that Micrometer's observation handler creates for a node's operations, so that
+ * a resource's timers can be removed with that resource. A listener on the registry notes each new
+ * timer. Searching the registry at each removal would be slow, because a search scans all meters.
  *
- * <p>A registry cannot remove a listener, so it references this object for good. To avoid a leak,
- * {@link #close} empties this object.
+ * <p>Micrometer cannot unregister a listener, so the registry keeps this object alive.
+ * {@link #close} therefore empties this object, to avoid a leak.
  */
 final class ObservedTimers implements AutoCloseable {
   private static final Set<String> NAMES =

@@ -23,15 +23,17 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
- * The endpoint {@code pacekeeperadmin} of the actuator: a GET previews a change, and a POST applies
- * it. It can stop every service of the cluster, so it is off until the access property of this
- * particular endpoint is set.
+ * The actuator endpoint {@code pacekeeperadmin}, through which an administrator changes the
+ * cluster. It can stop every service, so it is off until its own access property is set.
  *
- * <p>With the access {@code read-only}, callers can only preview. A GET returns {@code preview}. A
- * POST takes a flat JSON object, and returns {@code changed} and {@code messages}. These HTTP
- * statuses mean that nothing was changed: 400 (bad parameter), 403 (not allowed), 404 (unknown
- * name), 409 (not possible now) and 429 (8 requests are already in progress). A 503 means, for
- * example, that waiting for the change has timed out, or that a start or a job has failed.
+ * <p>A GET previews a change, and returns the field {@code preview}. A POST takes a flat JSON
+ * object, applies the change, and returns the fields {@code changed} and {@code messages}. The
+ * access {@code read-only} allows only GET.
+ *
+ * <p>These HTTP statuses mean that nothing was changed: 400 (bad parameter), 403 (not allowed), 404
+ * (unknown name), 409 (not possible now) and 429 (8 requests are already in progress). After a 503,
+ * the change may have been made: for example, the wait for its effect has timed out, or a start or
+ * a job has failed.
  */
 @WebEndpoint(id = AdminEndpoint.ID, defaultAccess = Access.NONE)
 final class AdminEndpoint {

@@ -19,16 +19,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns the parameters of an HTTP request into a {@link Change}. The parameter {@code verb} names a
- * method of {@link ClusterAdmin}. Each parameter is removed when it is read, so that leftover
- * parameters can be refused.
+ * Turns the parameters of an HTTP request into a {@link Change}. Each parameter is removed when it
+ * is read, so that leftover parameters can be refused. Some parameters need explaining:
  *
- * <p>The parameter {@code lasting} is a duration such as {@code 2h}. A move accepts it only
- * together with {@code sticky}. For the verb {@code cleanup}, the parameter {@code node} limits the
- * cleanup to one node. For {@code runJob}, the parameter {@code resource} names the job.
+ * <ul>
+ *   <li>{@code verb} names a method of {@link ClusterAdmin}.
+ *   <li>{@code lasting} is a duration such as {@code 2h}. A move accepts it only with
+ *       {@code sticky}.
+ *   <li>{@code node} limits a {@code cleanup} to one node.
+ *   <li>{@code resource} names the job of a {@code runJob}.
+ * </ul>
  *
- * <p>The verb is a parameter and not part of the path, because Spring lets a request's body
- * override a path variable, which would defeat access rules by URL.
+ * <p>The verb is not part of the URL's path, because that would invite access rules by URL. A
+ * caller could bypass such rules, since Spring lets a request's body override a path variable.
  */
 final class AdminRequest {
   private final SortedMap<String, String> parameters = new TreeMap<>();

@@ -12,15 +12,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one call of a service's method, including its Spring advice, on a separate thread. The node
- * can then abandon the call as long as the advice has not reached the method. That is needed
- * because advice such as {@code @Transactional} may wait for a connection pool that ignores
- * interrupts, and would hold up a stop.
+ * Runs one call of a service's method, including its Spring advice, on a separate thread. Advice
+ * such as {@code @Transactional} may block on a connection pool that ignores interrupts, and would
+ * then hold up a stop. With a separate thread, the node can abandon such a call. The abandoned
+ * thread is interrupted, and lives on until its advice returns.
  *
- * <p>A lock ensures that a call is either abandoned or reaches the method, but never both. The
- * thread of an abandoned call is interrupted, and lives on until its advice returns. Once the
- * method has run, the call is never abandoned, because the transaction's commit is part of the
- * work: JPA writes only then, and a commit listener may be what really stops the service.
+ * <p>A call can be abandoned only before the advice has reached the method, and a lock ensures that
+ * an abandoned call never reaches it. After the method has returned, the node also waits for the
+ * rest of the advice, such as the commit. The commit is part of the method's work: JPA writes only
+ * then, and a commit listener may be what really stops the service.
  *
  * <p>See {@code docs/design/services.md#advice-that-waits}.
  */

@@ -8,12 +8,16 @@ import org.jspecify.annotations.Nullable;
  * A running call of an agent. It determines what happens if the agent calls a tool, such as
  * {@code crm_attribute}, while the store is unreachable. Thread-safe.
  *
- * <p>If a monitor's tool has to wait for the store, the monitor is killed and has no result.
- * Otherwise the monitor would time out, and the cluster would restart a healthy database.
+ * <p>The tool normally waits for the store. A monitor would then time out, and the cluster would
+ * restart a healthy database. So such a monitor is killed, and its result is discarded.
  *
- * <p>A monitor is not killed if its tool waits because of a fault of the node itself. It then times
- * out, so that the resource moves. And a monitor that fails without calling a tool counts as failed
- * even while the store is down.
+ * <p>Two kinds of monitor still count as failed:
+ *
+ * <ul>
+ *   <li>One whose tool waits because of a fault of the node itself. That monitor is left to time
+ *       out, so that the resource moves.
+ *   <li>One that fails without calling a tool, even if the store is down at that time.
+ * </ul>
  */
 public final class RunningAction {
   /** Ends the processes of an action. */

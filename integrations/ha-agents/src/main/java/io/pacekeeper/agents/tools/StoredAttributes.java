@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Transient attributes are stored with the node's incarnation, so they expire when that
  * incarnation ends, and need not be deleted.
  *
- * <p>Changes of a permanent promotion score are left out of the cluster's history, because agents
- * set that score in every monitor.
+ * <p>Changes of a permanent promotion score are not recorded in the cluster's history. Agents set
+ * that score in every monitor, so the changes would flood the history.
  *
  * <p>See {@code docs/design/agents.md#pacemakers-tools}.
  */

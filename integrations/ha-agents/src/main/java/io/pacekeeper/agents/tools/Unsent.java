@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
  * An attribute value that has yet to be written to the store. Another node may write a newer value
  * in the meantime, so the {@link Rule} says whether this value replaces the stored one.
  *
- * <p>A delayed promotion score may only lower the stored score. That holds even if the stored score
- * is unchanged since this node read it, because a primary that wants a replica to have
- * {@code -INFINITY} writes nothing if that value is already stored.
+ * <p>A promotion score that is written late may only lower the stored score, because the primary
+ * may since have ruled out this replica with {@code -INFINITY}. Checking whether the stored score
+ * has changed would not reveal that decision, because the primary writes nothing if the score is
+ * already {@code -INFINITY}.
  *
  * @param value null for a deletion
  */
