@@ -78,10 +78,11 @@ import java.util.SortedMap;
  *       restored, because the replica may have fallen behind.
  * </ul>
  *
- * <p>For promotion scores, the precedence is reversed: a transient score overrides a permanent one.
- * A permanent score counts even while its instance is stopped. It is ignored if it equals the score
- * of another instance that is the only primary and is healthy, because it is then probably left
- * over from the time when its own instance was the primary.
+ * <p>Unlike with other attributes, a transient promotion score overrides a permanent one. A
+ * permanent score counts even while its instance is stopped, with one exception. If there is one
+ * healthy primary, and another instance's permanent score equals the primary's score, that
+ * permanent score is ignored. It is probably left over from the time when that instance was the
+ * primary.
  *
  * <h2>Notifications</h2>
  *
