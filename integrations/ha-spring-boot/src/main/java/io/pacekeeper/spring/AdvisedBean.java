@@ -47,8 +47,8 @@ final class AdvisedBean {
   }
 
   /**
-   * One step of a call through Spring advice, such as a proxy or the real method. {@code within}
-   * identifies the call of retry advice that encloses this step.
+   * One layer of a call through Spring advice: a proxy, or the real method. {@code within} is the
+   * {@link CallPlace} of the nearest retry advice around this layer, or the root if there is none.
    */
   @FunctionalInterface
   interface Step {
@@ -56,8 +56,9 @@ final class AdvisedBean {
   }
 
   /**
-   * A call that is passing through the advice of one proxy. Advice that proceeds several times
-   * clones this object, so each attempt gets the same {@link CallPlace}, even on another thread.
+   * A call that is passing through the advice of one proxy. It carries the call's
+   * {@link CallPlace}. Retry advice clones the invocation for each attempt, so the place reaches
+   * every attempt, even one that runs on another thread.
    */
   static final class Invocation extends ReflectiveMethodInvocation {
     private final Step inner;
@@ -185,9 +186,9 @@ final class AdvisedBean {
   }
 
   /**
-   * Returns the method's result as the advice should see it. A CompletionStage is replaced by a
-   * copy, because advice with a time limit would otherwise complete the original while the method's
-   * work is still running.
+   * Returns the method's result for the advice. If the result is a CompletionStage, the advice gets
+   * a copy. The node relies on the original to learn when the work has ended, and advice with a
+   * time limit could complete the original too early.
    */
   @SuppressWarnings("FutureReturnValueIgnored") // The advice gets the future.
   private static @Nullable Object forAdvice(AnnotatedMethod method, @Nullable Object result) {

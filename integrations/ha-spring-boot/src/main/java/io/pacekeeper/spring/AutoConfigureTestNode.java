@@ -10,19 +10,17 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
  * Runs the services of a {@code @SpringBootTest}, or of a slice such as {@code @WebMvcTest}, in a
- * cluster of one node, with no store to install. Each application context gets an empty cluster,
- * which is deleted when the context closes. If Spring caches several contexts, only the context in
- * use runs its services, which get higher fencing tokens than those of the other contexts. The
- * services of a cached context start again when a test next uses that context, so wait for them in
- * each test class.
+ * cluster of one node, with no store to install. Put this annotation on the test class; elsewhere
+ * it does not keep the test away from your real cluster. A test slice does not load the
+ * application's services, so import those that the test needs.
  *
- * <p>The node never reaches the application's real cluster: the properties for servers,
- * credentials, the client, the companion and {@code await-setup} are ignored. That holds only if
- * the annotation is on a test class.
+ * <p>Each application context gets an empty cluster, which is deleted when the context closes. The
+ * properties for servers, credentials, the client and the companion are ignored, and so are
+ * {@code store}, {@code enabled}, {@code await-setup}, {@code peer-port} and {@code startup-delay}.
  *
- * <p>The properties {@code store}, {@code enabled}, {@code peer-port} and {@code startup-delay} are
- * ignored as well. A test slice does not load the application's services, so import those that the
- * test needs.
+ * <p>Spring may cache several contexts, but only the context in use runs its services. When a test
+ * returns to a cached context, that context's services start again, so wait for them in each test
+ * class. Their new fencing tokens are higher than those of all other contexts.
  */
 @Documented
 @Inherited

@@ -7,14 +7,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The position of a call within one run of a job, used to distinguish a retry of the job's method
- * from an additional call. Positions form a tree: the run is the root, each call of retry advice is
- * an inner node, and each call of the method is a leaf. A retry visits the same positions again,
- * whereas any other call adds a new one.
+ * Identifies one call of a job's method within a run, so that a retry can be matched with the call
+ * that it repeats.
  *
- * <p>Suppose that advice calls a {@code @Retryable} method once for each of three tenants. The root
- * then has three children for the retry advice, each with one leaf for the method. A retry for the
- * second tenant replaces the failed CompletionStage in that tenant's leaf, and no other.
+ * <p>Suppose that Spring advice calls a {@code @Retryable} method once for each of three tenants,
+ * and that the call for the second tenant fails and is retried. The method is called four times,
+ * but at only three positions. The retry has the same position as the failed call, so its result
+ * replaces that failure.
+ *
+ * <p>Advice can be nested, so positions form a tree. The root is the run, each entry into retry
+ * advice is an inner node, and the calls of the method are the leaves.
  */
 final class CallPlace {
   private final @Nullable CallPlace outer;
@@ -53,10 +55,13 @@ final class CallPlace {
   }
 
   /**
-   * Returns the CompletionStage of the previous call at this position, or null if the method must
-   * be called again. A retry, such as after a time limit, reuses a stage that is incomplete or has
-   * succeeded, so that the work is not done twice. Nothing is reused if one attempt calls the
-   * method several times, because the retry may make those calls in a different order.
+   * Returns the CompletionStage that a retry should use instead of calling the method again, or
+   * null if the method must be called.
+   *
+   * <p>Advice may retry after a time limit although the earlier call is still working, or has
+   * succeeded by now. The earlier call's CompletionStage is then reused, so that the work is not
+   * done twice. This requires that an attempt calls the method only once. With several calls, the
+   * retry could make them in another order, and get the result of the wrong call.
    */
   @Nullable CompletableFuture<@Nullable Object> stageToReuse() {
     CompletableFuture<@Nullable Object> last = stage;

@@ -42,9 +42,9 @@ final class IgnoredProperties {
               + "|(.*\\.)?(service\\.(host|port.*)|port(\\[\\d+].*)?))");
 
   /**
-   * The properties for which a misspelt key is an error, because without them the node would join
-   * another cluster or create an unprotected one. The misspelling is tolerated if any property in
-   * the entry's list is set.
+   * The properties whose misspelling is an error, because the node would then join the wrong
+   * cluster or create an unprotected one. Each maps to the properties that can supply its setting.
+   * If one of those is set correctly, the misspelt key does no harm and is tolerated.
    */
   private static final Map<String, List<String>> DECISIVE =
       Map.of(
@@ -114,9 +114,10 @@ final class IgnoredProperties {
   }
 
   /**
-   * Returns advice on how to get rid of a misspelt key and stay in the current cluster. Usually it
-   * is enough to remove the key. The cluster's name should be set explicitly instead, because it
-   * defaults to {@code spring.application.name}, whose value may refer to the misspelt key.
+   * Returns advice on how to fix a misspelt key without moving the node to another cluster. The key
+   * is ignored, so the usual advice is to remove it. For the cluster's name, the advice is to set
+   * the current name explicitly. That name comes from {@code spring.application.name}, which may
+   * contain a placeholder for the misspelt key, and so could change if the key were removed.
    */
   private static String howToStay(String meant, Environment environment) {
     String today = environment.getProperty("spring.application.name");

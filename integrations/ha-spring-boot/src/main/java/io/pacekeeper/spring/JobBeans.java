@@ -62,8 +62,8 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
   private volatile boolean collected;
 
   /**
-   * Why the jobs of a lazy bean could not be added, or null. If that happens during startup, this
-   * exception is rethrown to fail the application context.
+   * The exception that kept the jobs of a lazy bean from being added, or null. If it occurs during
+   * startup, it is rethrown later, so that the application does not start without those jobs.
    */
   private volatile @Nullable RuntimeException lateMistake;
 
@@ -295,8 +295,8 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
           try {
             Object result = job.invoke(bean.target(), given);
             if (job.repeatsInterrupted() && !method.returnsStage()) {
-              // Throw while still inside the transaction, so that the transaction is rolled back
-              // and the repeated run finds no partial work.
+              // If the method has returned because the job is stopping, the run will be repeated.
+              // Throw here, inside the transaction, so that the partial work is rolled back.
               CurrentRun.throwIfEndedEarly(run);
             }
             return result;

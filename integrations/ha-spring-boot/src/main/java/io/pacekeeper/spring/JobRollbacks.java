@@ -20,18 +20,19 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 /**
- * Rolls back transactions in a job's run on checked exceptions. By default, Spring would commit the
- * partial work, and a repeated run would then do that work again. There are two cases:
+ * Makes Spring roll back a job's transactions on certain checked exceptions. By default, Spring
+ * commits on a checked exception, so a repeated run would do the committed work twice.
  *
  * <ul>
- *   <li>If the run ends early, the transaction of any bean that it has called is rolled back.
- *   <li>If the job's method throws a checked exception that it does not declare, the job's own
- *       transaction is rolled back.
+ *   <li>If the run throws because it was asked to end, its transactions are rolled back, including
+ *       those of the beans that it has called.
+ *   <li>If the job's method throws a checked exception that is not in its {@code throws} clause,
+ *       the method's own transaction is rolled back.
  * </ul>
  *
- * <p>If the method declares the checked exception, its author must choose with {@code rollbackFor}
- * or {@code noRollbackFor}, because the job may rely on the commit, for example to record the mails
- * that it has already sent.
+ * <p>For an exception in the {@code throws} clause, the job's author must choose with
+ * {@code rollbackFor} or {@code noRollbackFor}. This class cannot choose, because the job may rely
+ * on the commit, for example to record which mails it has already sent.
  */
 final class JobRollbacks implements TransactionAttributeSource {
   private final TransactionAttributeSource declared;
@@ -72,9 +73,8 @@ final class JobRollbacks implements TransactionAttributeSource {
   }
 
   /**
-   * Returns whether none of the rollback rules matches the predicate. A custom
-   * {@code TransactionAttribute} has no list of rules, and gives false, because its author has
-   * decided about rollbacks in code.
+   * Returns whether no rollback rule matches the predicate. Always returns false for a custom
+   * {@code TransactionAttribute}, whose rules are in its code and cannot be inspected.
    */
   private static boolean hasNoRule(
       TransactionAttribute rules, Predicate<RollbackRuleAttribute> which) {

@@ -28,8 +28,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * When a job's run is interrupted, cancels the SQL statements that it is executing on PostgreSQL
- * within Spring transactions. A transaction listener sees only the connection, and JDBC can cancel
- * only a statement, so this class uses the PostgreSQL driver's own API.
+ * within Spring transactions. Standard JDBC needs the {@code Statement} object for that, but this
+ * listener has only the connection. So it uses the PostgreSQL driver's own API, which can cancel
+ * whatever a connection is executing.
  */
 final class JobStatements implements TransactionExecutionListener, BeanPostProcessor {
   private static final Logger LOG = LoggerFactory.getLogger(JobStatements.class);

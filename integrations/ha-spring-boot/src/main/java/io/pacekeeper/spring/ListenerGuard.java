@@ -9,9 +9,9 @@ import org.springframework.context.SmartLifecycle;
  * Fails the application context if a service that runs on only one node has a message listener that
  * Spring would start on every node.
  *
- * <p>The check runs in this bean's {@code start()}. At that point, Spring has created the listener
- * containers but has not started them, and the containers that the cluster controls have already
- * been taken over by their adapters.
+ * <p>The check runs in this bean's {@code start()}, when Spring has created the listener containers
+ * but has not started them. By then, the containers that the cluster controls no longer start
+ * automatically, so they pass the check.
  */
 final class ListenerGuard implements SmartLifecycle {
   private final ListableBeanFactory factory;

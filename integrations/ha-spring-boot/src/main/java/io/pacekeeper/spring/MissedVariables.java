@@ -11,9 +11,10 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.core.env.Environment;
 
 /**
- * Tests whether it matters that a shell has dropped an environment variable, as shells may do if
- * the name contains a dot. The arguments are the variable's name and value. It matters if the
- * variable would have changed a Pacekeeper setting, the Spring profile or the cluster's name.
+ * Decides whether to report an environment variable that has not reached the JVM. Some shells drop
+ * variables whose names contain a dot. Given the name and value of such a variable, this predicate
+ * is true if the variable would have changed a Pacekeeper setting, the Spring profile or the
+ * cluster's name.
  */
 record MissedVariables(Environment environment) implements BiPredicate<String, String> {
   private static final ConfigurationPropertyName APPLICATION =

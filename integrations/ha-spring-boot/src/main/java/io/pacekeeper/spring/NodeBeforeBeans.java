@@ -37,8 +37,9 @@ final class NodeBeforeBeans implements DestructionAwareBeanPostProcessor {
   }
 
   /**
-   * Asks for a destruction callback only for singletons. Other scopes may log a warning for such a
-   * callback, or store it in an HTTP session.
+   * Requests a destruction callback only for singletons. For other beans, Spring would register the
+   * callback with the bean's scope, which may log a warning or store the callback in an HTTP
+   * session.
    */
   @Override
   public boolean requiresDestruction(Object bean) {

@@ -16,14 +16,18 @@ import java.util.concurrent.CompletableFuture;
 /**
  * The health of a node, for liveness checks that may restart its JVM. A node is reported as down
  * only if it has ended because of an error. It is up while it is in standby or waits for the store,
- * where a restart would not help.
+ * because a restart would not help there.
  *
- * <p>In the details, {@code problems} lists what is wrong with the cluster, and
- * {@code clusterHealth} is {@code UNKNOWN} while the node is cut off or has not joined.
- * {@code peers} shows which nodes can extend this node's lease ({@code witnesses}), which do not
- * answer ({@code unreached}), and whether the services would survive an outage of the store
- * ({@code survivesOutage}). During an outage, {@code onPromisesUntil} is the end of the extended
- * lease.
+ * <p>The details include:
+ *
+ * <ul>
+ *   <li>{@code problems}: what is wrong with the cluster.
+ *   <li>{@code clusterHealth}: {@code UNKNOWN} if this node is cut off or has not joined.
+ *   <li>{@code peers.witnesses}: the nodes that can extend this node's lease.
+ *   <li>{@code peers.unreached}: the nodes that do not answer.
+ *   <li>{@code peers.survivesOutage}: whether the services would survive an outage of the store.
+ *   <li>{@code peers.onPromisesUntil}: during such an outage, when the extended lease ends.
+ * </ul>
  */
 final class NodeHealth {
   private final HaNode node;

@@ -29,16 +29,19 @@ import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExten
 
 /**
  * The actuator endpoint {@code pacekeeper}. It shows the status of the node and its cluster, and
- * {@code pacekeeper/ID} explains the placement of a resource. It makes changes only if
- * {@link #ACCESS} is set to {@code unrestricted}.
+ * {@code pacekeeper/ID} explains the placement of a resource. It also shows the history of a job,
+ * with the job's state in the field {@code job}, and its runs and open due times in {@code ledger}.
+ * If the node cannot read the cluster, the status contains only what the node knows locally.
  *
- * <p>A change without that access gives 405, and an unknown resource gives 404. If the node cannot
- * read the cluster, the status contains only the node's local view, and a GET for one resource
- * gives 503. A POST gives 503 while the node is closing or closed. The field {@code problem} names
- * the cause.
+ * <p>The field {@code problem} names the cause of an error. The HTTP status codes are:
  *
- * <p>A job's history has the job's state in the field {@code job}, and its runs and open due times
- * in {@code ledger}. More than 4 concurrent requests for histories give 429.
+ * <ul>
+ *   <li>404: the resource is unknown.
+ *   <li>405: a change was requested, but {@link #ACCESS} is not set to {@code unrestricted}.
+ *   <li>429: more than 4 requests for histories are in progress.
+ *   <li>503 for a GET of one resource: the node cannot read the cluster.
+ *   <li>503 for a POST: the node is closing or closed.
+ * </ul>
  */
 @Endpoint(id = "pacekeeper", defaultAccess = Access.READ_ONLY)
 final class PacekeeperEndpoint {

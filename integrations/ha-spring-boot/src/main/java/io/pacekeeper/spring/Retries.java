@@ -20,21 +20,21 @@ import org.jspecify.annotations.Nullable;
  * Keeps Spring advice from calling a job's or service's method again after the node has told that
  * call to end.
  *
- * <p>Suppose that a deployment interrupts a job with {@code @Retryable}. The advice treats the
- * {@code InterruptedException} as a failure and would run the method again, and no second interrupt
- * would end that attempt. So this class fails each further attempt with the last exception, without
- * calling the method. It also interrupts the advice's backoff, which could outlast the stop's
- * timeout.
+ * <p>Suppose that a deployment interrupts a job with {@code @Retryable}. The advice sees the
+ * {@code InterruptedException} as a failure, and retries. The node interrupts only once, so the new
+ * attempt would keep running. This class therefore refuses each further attempt: it throws the last
+ * exception again, without calling the method. It also interrupts the advice's pause between
+ * attempts (the backoff), which could be longer than the stop's timeout.
  *
- * <p>Advice may swallow that exception, for example if it calls a job once for each tenant. The run
- * fails even then, with the exception from {@link #refusal()}, because part of its work is missing.
+ * <p>A run with a refused attempt always fails, because part of its work is missing. Advice may
+ * swallow the exception, so {@link #refusal()} keeps it for the run's result.
  */
 final class Retries {
   private final AnnotatedMethod method;
 
   /**
-   * The activation whose end forbids further attempts. Only a job's run, a start and a promotion
-   * have one.
+   * The activation to which the call belongs. Once it is revoked, retries must stop. It is set only
+   * for a job's run, a start or a promotion, and is null for other operations, such as a stop.
    */
   private final @Nullable Activation granted;
 
@@ -101,10 +101,12 @@ final class Retries {
   }
 
   /**
-   * Returns the advice chain with an interceptor added directly before and after each retry advice.
-   * From these positions, an interrupt can end the advice's backoff without disturbing a
-   * transaction. Retry advice is recognized by its class name, because Spring, Spring Retry and
-   * Resilience4j share no common type.
+   * Returns the advice chain with two interceptors added around each retry advice. The inner one
+   * can end the backoff by interrupting the thread when an attempt has failed. The outer one clears
+   * that interrupt again, so it disturbs no other advice, such as a transaction.
+   *
+   * <p>Retry advice is recognized by its class name, because Spring, Spring Retry and Resilience4j
+   * share no common type.
    */
   List<Object> withSteps(List<Object> chain) {
     List<Object> all = new ArrayList<>();
@@ -134,9 +136,9 @@ final class Retries {
   }
 
   /**
-   * Makes one attempt for Resilience4j's asynchronous retry. If the method throws, returns a failed
-   * CompletionStage instead. Resilience4j retries after a failed stage, whereas a thrown exception
-   * would leave its own result incomplete for ever.
+   * Makes one attempt for Resilience4j's asynchronous retry. An exception from the method is
+   * returned as a failed CompletionStage. If it were thrown, Resilience4j would not retry, and
+   * would never complete the future that it has returned to its caller.
    */
   private @Nullable Object asynchronousAttempt(MethodInvocation attempt) {
     placeOf(attempt).repeat();
@@ -159,10 +161,10 @@ final class Retries {
   }
 
   /**
-   * Makes one attempt for blocking retry advice, such as {@code @Retryable}. Such advice retries
-   * only after a thrown exception. So if a job returns a CompletionStage, this method waits for the
-   * stage and throws its failure. It does not do that for a service, whose failed stage is
-   * therefore not retried.
+   * Makes one attempt for blocking retry advice, such as {@code @Retryable}. Such advice notices
+   * only thrown exceptions, and not a CompletionStage that fails later. For a job, this method
+   * therefore waits for the returned CompletionStage and throws its failure. For a service, it does
+   * not wait, so a service's failed CompletionStage is not retried.
    */
   private @Nullable Object blockingAttempt(MethodInvocation attempt) throws Throwable {
     CallPlace place = placeOf(attempt);
@@ -175,8 +177,9 @@ final class Retries {
     } catch (Throwable e) {
       lastFailure = e;
       place.repeat();
-      // Interrupt the advice's backoff if the call was told to end. For a job whose activation is
-      // still valid, do that only after a further attempt has been refused.
+      // If the call was told to end, interrupt this thread, so that the advice skips its backoff. A
+      // job whose activation is still valid gets the chance to end without an interrupt. It is
+      // interrupted only if the advice has retried anyway, and that retry was refused.
       boolean polite = method.annotation() == HaJob.class && granted != null && granted.isValid();
       if (refusal != null || (!polite && toldToEnd.getAsBoolean())) {
         backoffIsCut = true;

@@ -11,14 +11,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the {@code CompletionStage}s of one run of a job. There can be many, because Spring advice
- * may call the job's method several times, for example once for each tenant.
+ * Determines when the run of an asynchronous job ends, and whether it has succeeded. Spring advice
+ * may call the job's method several times in one run, for example once for each tenant, and each
+ * call returns a {@code CompletionStage}.
  *
- * <p>The stage that the advice returns does not show that the work has ended, because a time limit
- * or a fallback can complete it early. Its completion only shows that the advice will make no
- * further call. So the run lasts until the method's own stages have all completed. The run fails if
- * one of them has failed and was not {@linkplain CallPlace retried}, or if the advice could not
- * make all its calls.
+ * <p>The advice returns a CompletionStage too, but a time limit or a fallback can complete that one
+ * while the method is still working. So the run ends only when the advice has finished and the
+ * CompletionStages of all calls have completed.
+ *
+ * <p>The run fails if a call has failed and no {@linkplain CallPlace retry} has made up for it. It
+ * also fails if the advice was stopped before it had made all its calls.
  */
 final class RunStages {
   private final AnnotatedMethod method;
@@ -105,11 +107,13 @@ final class RunStages {
             } else {
               own.completeExceptionally(failure);
             }
-            // Complete "end" last, so that the advice can make its next call before the run ends.
+            // Complete "end" after "own". Completing "own" may cause the advice to call the method
+            // again, and that call would be refused if the run had already ended.
             end.complete(true);
           });
-      // Give the advice a copy, which fails only after "own" has failed. Otherwise a retry could
-      // find "own" still incomplete, and reuse it instead of calling the method.
+      // Give the advice a copy of "own", so that "own" fails before the advice sees the failure.
+      // Otherwise the retry could find "own" incomplete, and wait for it instead of calling the
+      // method again.
       return method.result().isAssignableFrom(CompletableFuture.class) ? own.copy() : stage;
     } catch (Throwable e) {
       own.completeExceptionally(e);

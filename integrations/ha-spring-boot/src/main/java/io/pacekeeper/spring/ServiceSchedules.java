@@ -14,8 +14,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Refuses a {@code @Scheduled} method in a service's class, because Spring would also call it on
- * nodes where the service is stopped. Two cases are allowed: a clone, which may have work on every
- * instance, and a method that ShedLock protects.
+ * nodes where the service is stopped. The method is allowed in a clone, which may be meant to do
+ * that work on every node. It is also allowed if it has a ShedLock lock.
  */
 final class ServiceSchedules {
   private static final LocalDateTime ANY_TIME = LocalDateTime.of(2000, 1, 1, 0, 0);

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * Determines the real outcome of a service's method that returns a {@code CompletionStage} and has
  * Spring advice. {@link ProvenCall} does the same for blocking methods.
  *
- * <p>The stage that the advice returns does not show that the work has ended, because a time limit
- * or a fallback can complete it early. So this class waits until the advice has finished, and then
- * reports the result of the stage that the method itself returned last.
+ * <p>The advice returns a CompletionStage of its own, but a time limit or a fallback can complete
+ * that one while the method is still working. So this class waits until the advice has finished,
+ * and then reports the result of the method's last call.
  *
- * <p>A retry calls the method again only if the method's own stage has failed. Otherwise a start
- * that exceeds the advice's time limit would run twice.
+ * <p>Advice may also retry after a time limit, while the first call is still working. To keep a
+ * start from running twice, the method is called again only if its previous call has really failed.
  */
 final class StageAttempts {
   private final AnnotatedMethod method;
@@ -103,8 +103,9 @@ final class StageAttempts {
         return result;
       }
       relay(stage, own);
-      // Give the advice a copy, which fails only after "own" has failed. Otherwise a retry could
-      // find "own" still incomplete, and reuse it instead of calling the method.
+      // Give the advice a copy of "own", so that "own" fails before the advice sees the failure.
+      // Otherwise the retry could find "own" incomplete, and wait for it instead of calling the
+      // method again.
       return method.result().isAssignableFrom(CompletableFuture.class) ? own.copy() : stage;
     } catch (Throwable e) {
       own.completeExceptionally(e);

@@ -13,13 +13,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node of one Spring test context.
+ * Keeps the node of one Spring test context from competing with the nodes of other contexts.
  *
- * <p>Spring caches contexts, and their nodes can disturb each other. With
- * {@link AutoConfigureTestNode}, each node has its own cluster, but they often share a database or
- * a broker. Without that annotation, they share a node name in a real store. So before a node
- * joins, this class makes the competing nodes leave, unless a test is using them. The joining node
- * gets the highest fencing tokens.
+ * <p>Spring caches test contexts, so the nodes of earlier tests keep running. With
+ * {@link AutoConfigureTestNode}, each node has its own cluster, but their services often use the
+ * same database or broker. Without that annotation, the nodes would join the same real cluster
+ * under the same name.
+ *
+ * <p>So before a node joins, this class makes the competing nodes leave, except those that a test
+ * is still using. The joining node gets higher fencing tokens than all earlier nodes.
  *
  * <p>See {@code docs/design/services.md#nodes-in-springs-tests}.
  */

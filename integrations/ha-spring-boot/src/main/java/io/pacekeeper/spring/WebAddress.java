@@ -8,17 +8,21 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * The URL at which other nodes reach this application. It comes from properties, because the types
- * of the web server differ between Spring Boot 3 and 4.
+ * Builds the URL at which other nodes reach this application. It reads properties rather than
+ * asking the web server, whose classes differ between Spring Boot 3 and 4.
  *
- * <p>The URL is published as the node attribute {@code web-address}, which is used if the attribute
- * {@code address} is unset. The starter never sets {@code address} itself, because the port is
- * known only after the web server has started, and a write at that time could replace a value that
- * the application has set.
+ * <p>The URL is published as the node attribute {@code web-address}. That is a fallback for the
+ * attribute {@code address}, which the application may set. A separate attribute is needed because
+ * the port is known only after the web server has started, and a write to {@code address} at that
+ * time could overwrite the application's value.
  *
- * <p>The scheme is {@code https} if {@code server.ssl} is enabled. The host is
- * {@code server.address}. If that property is unset or a wildcard, the machine's host name is
- * resolved to an IP address. If the result is a loopback address, the host name is used instead.
+ * <p>The scheme is {@code https} if {@code server.ssl} is enabled. The host is the first of these:
+ *
+ * <ul>
+ *   <li>{@code server.address}, if it is set and is not a wildcard.
+ *   <li>The IP address of the machine's host name, if it is not a loopback address.
+ *   <li>The host name itself.
+ * </ul>
  */
 final class WebAddress {
   private WebAddress() {}

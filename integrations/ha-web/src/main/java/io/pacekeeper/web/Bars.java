@@ -92,8 +92,8 @@ final class Bars {
     Switch last = switches.get(switches.size() - 1);
     Instant from = first.at().isAfter(gap.from()) ? first.at() : gap.from();
     boolean startedSoon = end != null && end.isBefore(last.at().plus(USUAL_START));
-    // The history has no event for a disable that expires. So if the resource runs again although
-    // the last event is a disable, assume that the disable lasted until the end of the gap.
+    // If the resource runs again although its last event is a disable, that disable has expired.
+    // The history does not record when, so show the resource as paused until it ran again.
     boolean toTheEnd = lasts || startedSoon || (end != null && last.disables());
     if (!toTheEnd && !last.at().isAfter(from)) {
       return List.of(new Bar(null, gap.from(), end, false));

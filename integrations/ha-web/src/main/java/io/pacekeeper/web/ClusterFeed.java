@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the cluster on behalf of all viewers of the page, with the credentials of one viewer. All
- * login roles may read the same data, so no viewer sees more than their own credentials allow.
+ * Watches the cluster once for all viewers of the page, using the credentials of one of them. This
+ * reveals nothing to the other viewers, because everybody who can log in may read the same data.
  * Thread-safe.
  */
 final class ClusterFeed {

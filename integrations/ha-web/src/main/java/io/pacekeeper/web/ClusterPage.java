@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The web page of a cluster. It has no permissions of its own: users log in with their own
- * credentials. By default it is read-only, and answers only requests from this machine.
+ * credentials. By default it is read-only, and answers only local requests.
  *
  * <pre>{@code
  * ClusterPage page = ClusterPage.builder("zk1:2181").cluster("shop").build();
@@ -25,14 +25,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Map its {@link #servlet} to a path such as {@code /cluster/*}, or give it to a {@link
  * PageServer}.
  *
- * <p>The page refuses requests with an unknown {@code Host} or {@code Origin} header, and logs
- * every refusal and every change. After five failed logins, further logins from that address must
- * wait for up to a minute. If a user's role is revoked, that user's open page loses access within
- * 30 s. A page that connects to ZooKeeper with its own certificate or SASL login answers only local
- * requests, and is read-only.
+ * <p>The page protects the cluster in these ways:
  *
- * <p>A request is local only if it comes from a loopback address, names a loopback host, has no
- * forwarding header, and does not come from a trusted proxy.
+ * <ul>
+ *   <li>A request counts as local only if it comes from a loopback address and names a loopback
+ *       host. A request with a forwarding header, or from a trusted proxy, is never local.
+ *   <li>Requests with an unknown {@code Host} or {@code Origin} header are refused.
+ *   <li>Every refusal and every change is logged.
+ *   <li>After five failed logins, further logins from that address must wait for up to a minute.
+ *   <li>If a user's role is revoked, that user's open page loses access within 30 s.
+ *   <li>If the JVM itself authenticates to ZooKeeper, with a certificate or SASL, the page is
+ *       always read-only and answers only local requests.
+ * </ul>
  */
 public final class ClusterPage implements AutoCloseable {
   private final PageServlet servlet;
@@ -127,17 +131,19 @@ public final class ClusterPage implements AutoCloseable {
      * Adds a reverse proxy that terminates TLS. The page trusts its headers
      * {@code X-Forwarded-Proto}, {@code X-Forwarded-For} and {@code X-Forwarded-Host}. Requests
      * through the proxy never count as local, so you must set a {@link #host}, and users must log
-     * in. By default no proxy is trusted, even if the servlet container trusts these headers.
+     * in. By default the page trusts no proxy, even if the servlet container does.
      *
-     * <p>Trusting a proxy works only on Tomcat, Jetty and Undertow. On any other server, use TLS
-     * between the proxy and the page. The page then recognizes TLS by the cipher suite that the
-     * server reports, so never let that server take the cipher suite from a header.
+     * <p>This setting works only on Tomcat, Jetty and Undertow. On any other server, use TLS
+     * between the proxy and the page instead. There, the page takes a request as encrypted if the
+     * server reports a cipher suite. The server must not read that cipher suite from a header,
+     * which a client could forge.
      *
-     * <p>Tomcat's {@code RemoteIpValve}, which Spring Boot enables in Kubernetes, hides the
-     * addresses of clients. One client's failed logins then delay all clients of the proxy.
+     * <p>Failed logins delay further logins from the same address. Tomcat's {@code RemoteIpValve},
+     * which Spring Boot enables in Kubernetes, hides the clients' addresses from the page. With
+     * that valve, one client's failed logins delay all clients of the proxy.
      *
-     * @param address an IP address such as {@code 10.0.0.7}, or a network such as {@code
-     *     10.0.0.0/24}
+     * @param address an IP address such as {@code 10.0.0.7}, or a network such as
+     *     {@code 10.0.0.0/24}
      */
     public Builder trustedProxy(String address) {
       proxies.add(TrustedProxy.parse(address));

@@ -56,10 +56,10 @@ final class PageChange {
   /**
    * What a change would do, shown to the user for confirmation.
    *
-   * @param digest a hash of the lines and the claims. The confirmation must send it back, which
-   *     proves that the preview is still current
-   * @param claims if the change ends a standby, disable or pause, all users' current requests for
-   *     that state
+   * @param digest a hash of the lines and the claims. The browser sends it back with the
+   *     confirmation, so that the server can refuse the change if the preview is out of date
+   * @param claims the existing requests for the standby, disable or pause that the change would
+   *     end, from all users; empty for other changes
    * @param owner the user whose request the change would end; null if it would end everybody's
    */
   record Preview(
@@ -127,9 +127,9 @@ final class PageChange {
   }
 
   /**
-   * Prepares to execute the command from {@link #awaited}, and to wait until the change has taken
-   * effect. There is no wait if the change cannot have an effect, for example if a user enables a
-   * resource that another user has also disabled.
+   * Returns a {@link ChangeRun} that executes the {@linkplain #awaited command} and waits until it
+   * has taken effect. The wait is skipped if no effect is expected. For example, a resource that
+   * one user enables stays stopped if another user has disabled it too.
    */
   ChangeRun awaiting(Duration timeout, Consumer<String> listener) {
     boolean stays =
@@ -137,8 +137,8 @@ final class PageChange {
             && (preview().lines().isEmpty()
                 || (end.owner() != null
                     && claims.stream().anyMatch(claim -> !claim.owner().equals(end.owner()))));
-    // Commands that only ask the nodes, such as a cleanup, have their own, shorter timeout. They
-    // are finished once the nodes have answered.
+    // A command such as a cleanup only sends a request to the nodes, and is finished when they
+    // answer. It has its own, shorter timeout for that answer, so it needs no further wait.
     return prepare(stays || verb instanceof AskNodes ? null : timeout, listener);
   }
 

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 /**
  * The cluster's history as the page shows it.
  *
- * @param beginning the start of the timeline; {@code events} may include earlier changes by
- *     operators
+ * @param beginning the time at which the page's timeline starts. Changes by operators may be listed
+ *     in {@code events} even if they are older
  * @param omitted how many older events are left out; {@code pk history} shows them
  */
 record Past(Instant beginning, List<Event> events, int omitted, Map<Instant, Integer> restarts) {

@@ -14,11 +14,14 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * Reserves TCP ports on the loopback address for servers that start later, or stop and start again.
  *
- * <p>Binding port 0 to find a free port is not safe for such servers, because the system may give
- * that port to another socket as soon as it is free again. So these ports lie below the ephemeral
- * range, which begins at 32768 on Linux and at 49152 elsewhere. To keep other test JVMs from
- * choosing a port, this class holds the UDP port with the same number. The system releases that UDP
- * port when this JVM ends.
+ * <p>While such a server is down, its port is free, and nobody else must take it:
+ *
+ * <ul>
+ *   <li>The operating system could assign it to any socket. So the ports lie below the range that
+ *       the system assigns from, which begins at 32768 on Linux and at 49152 elsewhere.
+ *   <li>Another test JVM could choose it. So this class binds the UDP port with the same number, as
+ *       a lock that all test JVMs respect. The system releases that lock when this JVM ends.
+ * </ul>
  */
 @ToolApi
 public final class Ports {

@@ -26,9 +26,10 @@ final class PostgresProcess implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   /**
-   * A bash script that starts the server, and stops it when standard input ends. The script also
-   * exits if the server dies, which is how {@link #start} notices that. It sends signals to the
-   * shell job {@code %1} and not to a process id, because another process may have reused the id.
+   * A bash script that starts the server, and stops it when standard input ends. If the server
+   * dies, the script exits too, so that {@link #start} can detect the failure. The script addresses
+   * the server as the shell job {@code %1}, because a dead server's process id may already belong
+   * to another process.
    */
   private static final String UNTIL_THE_END_OF_INPUT =
       """

@@ -5,14 +5,18 @@ import java.util.function.LongPredicate;
 
 /**
  * Controls whether a messaging library may call the application's code, and counts the calls in
- * progress. A stop first closes the gate to new work. Once the calls in progress have ended, the
- * stop locks the gate, and no call gets through.
+ * progress. The gate has three states:
  *
- * <p>The gate also blocks the messages of a container that Spring or the application has started
- * although its {@code autoStartup} is off.
+ * <ul>
+ *   <li>Open: the service is running, and all calls pass.
+ *   <li>Closed: the service is stopping. Work that has begun may finish, but no new work begins.
+ *   <li>Locked: the service is stopped. No message gets through, even if Spring or the application
+ *       has started the listener container by itself.
+ * </ul>
  *
- * <p>A poller counts as inside the gate for its whole poll, including its error handler, because
- * the message source may be the application's code, and most sources cannot take a message back.
+ * <p>For a poller, the whole poll counts as a call in progress, from fetching the message to the
+ * error handler. Fetching is included because the message source may be the application's code, and
+ * because most sources cannot take a fetched message back.
  *
  * <p>See {@code docs/design/services.md#message-listeners-and-pollers}.
  */

@@ -23,9 +23,10 @@ import org.springframework.util.ErrorHandler;
  * Routes the calls of a JMS listener through the {@link Gate}, together with their transaction and
  * error handler.
  *
- * <p>The JMS client may ignore interrupts, so a consumer thread can still be waiting at the gate
- * after the stop. That thread's message is not lost: this class has messages acknowledged only
- * after the listener has run, so the broker delivers the message again.
+ * <p>A consumer thread may receive a message when the gate is already locked. It then waits at the
+ * gate, possibly until after the stop, because the JMS client may ignore interrupts. The message is
+ * not lost: this class configures the container to acknowledge only after the listener has run, so
+ * the broker delivers the message again.
  */
 final class JmsCalls {
   private static final Logger LOG = LoggerFactory.getLogger(JmsCalls.class);

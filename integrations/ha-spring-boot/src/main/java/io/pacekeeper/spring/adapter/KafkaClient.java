@@ -23,14 +23,13 @@ import org.springframework.aop.support.AopUtils;
 
 /**
  * Wraps the Kafka client of one consumer thread. It tracks which fetched records have not been
- * handled yet, and whether the thread is only waiting for the broker.
+ * handled yet, and whether the thread is waiting for the broker. A stop may interrupt such a wait,
+ * but does not interrupt the application's rebalance listener.
  *
- * <p>A stop waits for a running rebalance listener.
- *
- * <p>With {@code auto.offset.reset=latest}, the next node would begin at the end of a partition
- * that has no committed offset, and so skip the records that arrive during the move. The stop
- * therefore commits the current position of such a partition, unless the application acknowledges
- * manually.
+ * <p>A partition may have no committed offset when the service moves. With
+ * {@code auto.offset.reset=latest}, the next node would then begin at the partition's end, and skip
+ * the records that arrived during the move. So the stop commits the current position of such a
+ * partition, unless the application acknowledges records manually.
  */
 final class KafkaClient {
   /** What has to be committed at a stop, beside the acknowledgements of the container. */

@@ -19,9 +19,9 @@ import org.springframework.util.ReflectionUtils;
  * The messaging libraries that have annotated listeners. This class loads even if a library is not
  * on the class path.
  *
- * <p>A Rabbit or JMS listener is refused if the class of its container is not supported. But if a
- * resource lists such a container in its property {@code beans}, the container is treated as a
- * plain {@code SmartLifecycle} bean.
+ * <p>For Rabbit and JMS, only some container classes are supported. An annotated listener with any
+ * other container is refused. A resource can still list such a container in its property
+ * {@code beans}. The cluster then starts and stops it like any other {@code SmartLifecycle} bean.
  */
 enum Library {
   KAFKA(

@@ -27,21 +27,20 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Adapts a polling endpoint of Spring Integration. The endpoint's own stop is not enough: it
- * interrupts the current message and closes the source, but neither waits for that message nor ends
- * a poll that runs on an executor.
+ * interrupts the thread that handles a message, but does not wait for that thread. It also closes
+ * the message source, but does not end a poll that runs on an executor.
  *
- * <p>During a stop, the poller is interrupted at a time that depends on what it is doing:
+ * <p>When the service stops, this class decides when to interrupt the polling thread:
  *
  * <ul>
- *   <li>If it is waiting for a channel or a broker: after at most 3 s.
- *   <li>If it is handling a message that needs an acknowledgement: never, because it would then
- *       reject that message for good.
- *   <li>If it is handling any other message, or waiting for any other source: 2 s before the JVM
- *       would be halted.
+ *   <li>A thread that waits for a channel or a broker is interrupted within 3 s.
+ *   <li>A thread that handles a message which needs an acknowledgement is never interrupted,
+ *       because Spring would reject the message, and it would not be delivered again.
+ *   <li>Any other thread is interrupted 2 s before the node would halt the JVM.
  * </ul>
  *
- * <p>If Spring's source for Kafka or AMQP returns a message too late for the stop, the message goes
- * back to the broker.
+ * <p>If a Kafka or AMQP source still delivers a message after the {@link Gate} has been locked, the
+ * message goes back to the broker.
  */
 final class PollerPart extends GatedPart {
   /** These run no code of the application, and can give a message back to their broker. */

@@ -18,16 +18,18 @@ import org.springframework.context.SmartLifecycle;
  * handling the prefetched messages, and closes the channel after 5 seconds even if the listener is
  * still running. The broker then delivers the listener's message again.
  *
- * <p>This class lowers a long {@code receiveTimeout} to 1 s, unless the consumer gathers batches.
- * The size of such batches is not lowered either, even if it exceeds the limit of
- * {@link RabbitPrefetch}.
+ * <p>This class changes the container's behaviour in these ways:
  *
- * <p>If a stop finds the listener waiting between two retries, the listener is interrupted 2 s
- * before the JVM would be halted. The message then returns to its queue, and Spring Boot 4 also
- * calls the {@code MessageRecoverer}.
- *
- * <p>The acknowledge mode {@code NONE} is refused rather than changed to {@code AUTO}, because the
- * application may rely on never getting a message twice.
+ * <ul>
+ *   <li>A long {@code receiveTimeout} is lowered to 1 s, and {@link RabbitPrefetch} lowers a large
+ *       batch size. A consumer that gathers messages into batches keeps both of its settings.
+ *   <li>If the listener is waiting between two retries during a stop, it is interrupted 2 s before
+ *       the node would halt the JVM. The message returns to its queue. Spring Boot 4 also passes it
+ *       to the {@code MessageRecoverer}.
+ *   <li>The acknowledge mode {@code NONE} is refused, because each stop would lose the prefetched
+ *       messages. Switching to {@code AUTO} silently could deliver a message twice, which the
+ *       application may not expect.
+ * </ul>
  */
 final class RabbitContainer implements ListenerContainer {
   /** Longer than a consumer needs to look up from its wait for a message. */

@@ -10,10 +10,11 @@ import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
 /**
  * Limits how many messages a RabbitMQ consumer prefetches. Each stop returns the prefetched
  * messages to the queue, and a quorum queue drops a message that was returned 20 times. With a
- * small prefetch, every message is handled before that happens.
+ * prefetch of 250, a message far back in the buffer could be returned that often before the
+ * listener gets to it. With a small prefetch, the listener reaches it within a few stops.
  *
- * <p>The limit applies to all queues, because AMQP does not tell a consumer the type or the
- * delivery limit of a queue.
+ * <p>The limit also applies to other types of queue, because AMQP does not tell a consumer which
+ * type a queue has, or how many returns it allows.
  */
 record RabbitPrefetch(String name, AbstractMessageListenerContainer container, int limit) {
   private static final Logger LOG = LoggerFactory.getLogger(RabbitPrefetch.class);

@@ -12,9 +12,9 @@ final class StopDeadline {
   private static final long LAST_CHANCE = Duration.ofSeconds(2).toNanos();
 
   /**
-   * Limits each wait for the messaging library to a fifth of the stop's remaining time, so that
-   * time is left to stop other listeners and resources. The remaining time shrinks during the wait,
-   * so in effect the limit is a sixth of the time that was left when the wait began.
+   * A wait for the messaging library is given up once it has lasted a fifth of the time that the
+   * stop has left. This leaves time to stop other listeners and resources. For example, a wait that
+   * begins with 6 s left ends after 1 s, when 5 s are left.
    */
   private static final int SHARE = 5;
 

@@ -16,12 +16,13 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes a simulated cluster with the production code of the commands ("verbs"). It stores only
- * the first step of a command and does not wait for the result, like a caller who dies after that
- * step.
+ * Changes a simulated cluster with the production code of {@code pk}'s commands, which the code
+ * calls verbs. A real command may write to the store, wait for the cluster, and write again. This
+ * class makes only the first write, as if {@code pk} were killed right after it. A refused command
+ * is a normal outcome, and no error.
  *
- * <p>A refusal is a normal outcome. The administrator writes documents directly only for changes
- * that have no verb, and to repair damaged documents at the end of a simulation.
+ * <p>Documents are written without a command only if no command exists for the change, or to repair
+ * damaged documents at the end of a simulation.
  */
 public final class SimulatedAdministrator {
   /** The name of a client of the store whose writes are those of an administrator. */

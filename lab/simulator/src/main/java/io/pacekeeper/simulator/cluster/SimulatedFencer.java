@@ -18,12 +18,12 @@ import java.util.function.Consumer;
  * Simulated fencing devices, which take time and behave as {@link DeviceBehaviour} says. Like the
  * production runtime, this class checks the caller's lease before each call except {@code on}.
  *
- * <p>A device carries out a requested action even if its caller is paused or gone, but never after
- * the call's timeout.
+ * <p>Once a call has begun, the device switches the power even if the calling node is paused or
+ * gone. It never does so after the call's timeout.
  *
- * <p>A reboot switches the host off, and switches it on again only if the caller is still waiting
- * for the result. So the host stays off if the call times out or the caller ends. It also stays off
- * if the device has no reboot action of its own.
+ * <p>The second half of a reboot is an exception: the host is switched on again only if the calling
+ * node is still waiting for the result. The host also stays off if the device does not support
+ * reboots.
  */
 final class SimulatedFencer implements Fencer {
   private static final long MICRO = 1_000;

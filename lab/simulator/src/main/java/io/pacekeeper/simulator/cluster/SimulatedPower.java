@@ -14,12 +14,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which hosts really have power. A fencing level is a set of devices that must all be
- * switched off to fence a host. The simulation treats them as redundant power supplies, so the host
- * has no power while all devices of a level are off.
+ * Records which hosts really have power, so that the fencing invariants need not trust what the
+ * nodes believe. A host without power starts no JVM.
  *
- * <p>The fencing invariants are checked against this record and the processes' actions. A host
- * without power starts no JVM.
+ * <p>Each fencing device is simulated as a power supply. A fencing level is a set of devices that
+ * must all be switched off to fence a host, like redundant supplies. So a host has no power while
+ * all devices of one of its levels are off.
  */
 public final class SimulatedPower {
   /** Longer than the calls of a level take, unless {@link DeviceBehaviour#takeUpTo} is set. */

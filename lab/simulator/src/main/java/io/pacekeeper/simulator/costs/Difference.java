@@ -12,21 +12,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the costs, such as idle time or failovers, that the scenario of one seed causes on an
- * older and a newer build.
+ * Compares what the same random scenario costs on an older and a newer build, for example in idle
+ * time or failovers.
  *
- * <p>A cost counts as worse if it exceeds its limit:
+ * <p>A cost counts as worse if it grows by more than these limits, which allow for chance:
  *
  * <ul>
- *   <li>Overlapping activations, errors, halts, calls of the fencing device, promotions of a
- *       lagging replica and duplicated work must not grow at all.
- *   <li>Idle time may grow by 20% plus 45 s, and missed or interrupted runs by 20% plus one.
- *   <li>Failovers may grow by 25%.
- *   <li>Stops may grow by 25% plus two, or plus six for a service with shards. That allows for two
- *       moves.
- *   <li>If the newer build has fewer halts, or saves over 20 s of idle time, it may make two
- *       further moves, with their failovers and stops.
+ *   <li>Idle time: 20% plus 45 s.
+ *   <li>Missed or interrupted runs: 20% plus one run.
+ *   <li>Failovers: 25%.
+ *   <li>Stops: 25% plus the stops of two moves. A move counts as one stop, or as three for a
+ *       service with shards.
+ *   <li>All other costs, such as errors, halts or overlapping activations: no growth at all.
  * </ul>
+ *
+ * <p>Extra moves can be worth their cost. So if the newer build has fewer halts, or saves over 20 s
+ * of idle time, the limits for failovers and stops allow two more moves.
  */
 record Difference(long seed, Draw draw, Costs before, Costs after) {
   /** So many idle seconds less pay for a move away and back. */

@@ -7,12 +7,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The accepted regressions, called trades. Each is a {@link Kind}: a cost that has grown on purpose
- * for one type of incident. {@link #FILE} has one kind on each line, below a heading such as
- * "[unreleased]" or "[0.9.0]". A line that begins with "#" is a comment.
+ * The regressions that were accepted on purpose, called trades. Each names a cost and the type of
+ * incident for which that cost may grow (a {@link Kind}). Overlapping activations and errors can
+ * never be accepted.
  *
- * <p>The report lists the seeds that match a trade, but does not fail because of them. If a seed
- * has two incidents, one match is enough. Overlapping activations and errors are never accepted.
+ * <p>A scenario that has become worse normally fails the comparison of two builds. If a trade
+ * covers one of its incidents, the scenario is only listed in the report.
+ *
+ * <p>{@link #FILE} has one trade on each line, below a heading such as "[unreleased]" or "[0.9.0]".
+ * A line that begins with "#" is a comment.
  */
 record Trades(List<Kind> kinds) {
   static final String FILE = "lab/costs-trades.txt";

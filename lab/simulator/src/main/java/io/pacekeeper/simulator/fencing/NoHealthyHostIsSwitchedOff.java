@@ -19,20 +19,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that no fencing device is told to switch a host off without need. A call is a violation in
- * each of these cases:
+ * Checks that no fencing device is told to switch a host off without need. Such a call is a
+ * violation in each of these cases:
  *
  * <ul>
- *   <li>The node has not yet been silent for as long as the manual says.
- *   <li>The node's death has already been confirmed.
- *   <li>The node fell silent during a long outage of the store.
- *   <li>The host was already rebooted by a node that has since disappeared, and its new JVM is
- *       waiting to join.
+ *   <li>The node has renewed its lease too recently to count as lost.
+ *   <li>The node is already known to be dead.
+ *   <li>The node stopped renewing its lease during an outage of the store in which all leases
+ *       expired, so its silence is no sign of a fault.
+ *   <li>The host has just been rebooted, and its new JVM is waiting to join. A second reboot is
+ *       needless, even if the node that ordered the first one died before it stored the result.
  * </ul>
  *
- * <p>The check uses the calls and power states that the devices have recorded. It is valid only in
- * simulations where no administrator requests a fencing, and where an expired lease is enough to
- * move all services.
+ * <p>The check uses the calls and power states that the devices have recorded. Do not use it if an
+ * administrator may request a fencing, or if a service can move only after a device has fenced its
+ * node. In those simulations, the calls above can be necessary.
  */
 final class NoHealthyHostIsSwitchedOff implements Invariant {
   /** A call that was decided just before a write may begin just after that write. */

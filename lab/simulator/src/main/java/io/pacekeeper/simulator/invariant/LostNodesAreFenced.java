@@ -23,18 +23,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>The node returns.
- *   <li>Its death is confirmed by other evidence than an expired lease, such as by its companion.
+ *   <li>The node is known to be dead, for example from its companion. An expired lease alone does
+ *       not count as such proof.
  *   <li>An administrator ends the fencing.
  *   <li>The cluster gives up with a warning after {@code stonith-max-attempts} failures.
  *   <li>No member has ever seen the node alive.
  *   <li>The node fell silent during an outage of the store in which all leases expired.
- *   <li>A device reports a false result, or the store loses commits.
+ *   <li>A device reports a false result, or the store loses committed writes.
  * </ul>
  *
- * <p>This invariant and {@code RebootsRunToTheirEnd} do not check speed. They allow four leases,
- * plus the session timeout, the devices' timeouts and the pause between two attempts. That time
- * starts again after a change of the DC or a new fault. Most simulations restart a lost node long
- * before the deadline, but {@code FencingHistoriesTest} waits for it.
+ * <p>The deadline is generous, because this is no test of speed: four leases, plus the session
+ * timeout, the devices' timeouts and the pause between two attempts. It starts again after a change
+ * of the DC or a new fault. {@code RebootsRunToTheirEnd} uses the same deadline. Most simulations
+ * restart a lost node long before then, but {@code FencingHistoriesTest} waits long enough.
  */
 public final class LostNodesAreFenced implements Invariant {
   /** The pause between rounds after the last attempt, where services still wait for the device. */

@@ -25,26 +25,25 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares a settled cluster with the {@link Model}, which says what should be running. Each check
- * returns what is wrong, or null.
+ * Compares the cluster with the {@link Model}, which says what should be running, after the cluster
+ * has had time to react to the last change. Each check returns what is wrong, or null.
  *
- * <p>{@link #runs}: every instance that can run is running, and is checked at its current monitor
- * interval. Nothing else runs or moves. An instance on a broken node does not count as running.
- * After a fault that affected all nodes has ended, everything works within one minute.
- *
- * <p>{@link #even}: the nodes' numbers of shards differ by at most one. This is not required if
- * releases differ, the cluster is in maintenance, the cluster still counts earlier failures, or a
- * fault of over five minutes has ended in the last hour.
- *
- * <p>{@link #truth}: the status is healthy exactly if no instance and no node is missing, and it
- * names the missing ones. Both the status and {@code locate} show each service where it runs. The
- * status must be degraded if a disabled service was dropped from the configuration, and is still
- * disabled after its return. The status may be degraded while releases differ in their name or
- * number of shards. After a fault, such as an outage of the database, it may be degraded until the
- * services have run for seven minutes.
- *
- * <p>{@link #bounded}: when a node is gone, the store keeps only its lease and its last term, at
- * most. The status shows no service that all nodes have dropped.
+ * <ul>
+ *   <li>{@link #runs} checks that every instance that can run is running, and that nothing else
+ *       runs. Each instance must be monitored at its current interval. An instance on a node where
+ *       it cannot work does not count. After a fault on all nodes, the cluster has one minute to
+ *       recover.
+ *   <li>{@link #even} checks that the nodes' numbers of shards differ by at most one. The check is
+ *       skipped during a deployment or maintenance, and while recent failures may affect the
+ *       placement. After a fault of over five minutes, that can last for an hour.
+ *   <li>{@link #truth} checks that the status shows each instance on the right node, and names
+ *       every missing instance and node. If none is missing, the status must normally be healthy.
+ *       It may be degraded while nodes disagree on the application's name or the number of shards,
+ *       and after a fault until the services have run for seven minutes.
+ *   <li>{@link #locates} checks that {@code locate} finds each instance on the right node.
+ *   <li>{@link #bounded} checks that removed nodes and services leave nothing behind, except for a
+ *       node's lease and last term.
+ * </ul>
  */
 record Judge(Model model, ObservedCalls observed) {
   /** Clocks drift, and a monitor takes its time. */
@@ -167,9 +166,9 @@ record Judge(Model model, ObservedCalls observed) {
    */
   @Nullable String truth(ClusterStatus status, boolean failuresCount) {
     Map<String, Health> missing = missing();
-    // The status must be degraded in two cases: during a maintenance, because this simulation gives
-    // it no end time, and if a service was dropped while disabled, and has come back still
-    // disabled.
+    // Even if nothing is missing, the status must be degraded to remind the operator of two things.
+    // One is a maintenance without an end time, which is the only kind in this simulation. The
+    // other is a disabled service that was removed and declared again, and so is still disabled.
     boolean reminds = model.maintenance || !model.returned.ids().isEmpty();
     Health best = reminds ? Health.DEGRADED : Health.HEALTHY;
     Health least = missing.values().stream().max(Comparator.naturalOrder()).orElse(best);

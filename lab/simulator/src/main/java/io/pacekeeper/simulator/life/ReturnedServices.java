@@ -7,9 +7,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the disabled services that were dropped from the configuration and have come back while
- * still disabled. The model cannot predict them, because during a rollout the timing decides
- * whether a service is dropped.
+ * Records the services that were disabled, then removed from the configuration, and then declared
+ * again while still disabled. This class watches the store for them, because the model cannot
+ * predict them: during a rolling deployment, timing decides whether a service is removed.
  */
 final class ReturnedServices {
   private final Set<String> disabled = new TreeSet<>();

@@ -24,12 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Database {
   /**
-   * How long a replica must have run without a failure to count as stable. The cluster requires
-   * five minutes, and this value leaves a minute for the time that the promotion takes.
+   * How long a replica must have run without a failure before it may replace a primary that has
+   * more entries. The cluster requires five minutes. This check requires only four, to leave a
+   * minute for the promotion itself.
    */
   private static final int STABLE_SECONDS = 240;
 
-  /** How long a service must have run before a failure to count as a working service. */
+  /** A service that ran for this long before it failed still counts as doing useful work. */
   private static final int WORKING_SECONDS = 60;
 
   /** How long the cluster waits for the last primary after all instances were down. */
@@ -55,8 +56,9 @@ final class Database {
   private final Set<Part> hiccups = new HashSet<>();
 
   /**
-   * After all nodes were down, the nodes of the last primaries, for which the cluster must wait. A
-   * node is removed when its instances have started again.
+   * The nodes that were primaries when the whole cluster went down. After the restart, the cluster
+   * must wait for them before it promotes another instance. A node is removed from this set when
+   * its instances have started again.
    */
   private final Set<String> awaited = new HashSet<>();
 
@@ -244,7 +246,8 @@ final class Database {
   }
 
   /**
-   * Returns false if a replica's check needs a primary (see {@code Draw.Link}) and there is none.
+   * Returns whether an instance's check finds the primary that it needs. In some scenarios, a
+   * replica's check fails while there is no primary (see {@code Draw.Link}).
    */
   synchronized boolean hasLink(Part part) {
     if (!begun || !part.id.equals("db") || promoted.contains(part)) {
@@ -324,7 +327,8 @@ final class Database {
     if (isChosen(to)) {
       return;
     }
-    // Allow for the entries written since the last check, which the scores do not show yet.
+    // The cluster chooses by the scores from the last check, and cannot know of entries written
+    // since. So credit the new primary with the entries of two check intervals.
     int known = entries(to) + (draw.writes() ? 2 * Draw.INTERVAL : 0);
     if (lost.contains(from)) {
       if (nodes.stream().anyMatch(node -> isReadyReplica(node) && entries(node) > known)) {

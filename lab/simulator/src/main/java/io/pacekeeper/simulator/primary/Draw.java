@@ -67,10 +67,15 @@ record Draw(
   }
 
   /**
-   * How the promotion scores of the replicas behave. A score is the number of entries that a
-   * replica has copied from the primary. {@code MOVING} replicas catch up when the primary stops
-   * writing, {@code LAGGING} ones stay some entries behind, and {@code APART} ones have fixed,
-   * different scores.
+   * The promotion scores of the instances. A score is the number of entries that an instance has.
+   *
+   * <ul>
+   *   <li>{@code NONE}: the instances report no scores.
+   *   <li>{@code EQUAL}: all have the same, fixed score.
+   *   <li>{@code MOVING}: the primary writes, and the replicas catch up when it stops writing.
+   *   <li>{@code LAGGING}: the primary writes, and the replicas stay some entries behind.
+   *   <li>{@code APART}: the scores are fixed, but not equal.
+   * </ul>
    */
   enum Scores {
     NONE,
@@ -90,8 +95,9 @@ record Draw(
   }
 
   /**
-   * How {@code db} is declared. {@code PINNED} prefers node1 as the primary with INFINITY, and
-   * {@code CONFINED} bans the primary from all other nodes.
+   * How {@code db} is declared. With {@code PINNED}, a constraint with the score INFINITY prefers
+   * node1 as the primary. With {@code CONFINED}, constraints forbid a primary on any node but
+   * node1.
    */
   enum Shape {
     PLAIN,

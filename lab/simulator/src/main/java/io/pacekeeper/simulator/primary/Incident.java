@@ -71,14 +71,14 @@ final class Incident {
         awaitTakeover(Set.of(first()));
       }
       case ALL_FOR_20_SECONDS -> {
-        // Allow a change of the primary if a replica has more entries, because such a replica takes
-        // over whenever the primary restarts.
+        // A short fault on all nodes should not change the primary. But the fault restarts the
+        // primary, and a replica with more entries then rightly takes over. So check for one.
         boolean isBest =
             replicas().stream().allMatch(node -> database.entries(node) <= leastOfPrimaries());
         shareACause(20);
         advance(120);
-        // Also allow a change if the fault does not make the replicas' checks fail. To the cluster,
-        // it then looks like a fault of the primary's node alone.
+        // The cluster can tell that all nodes have the fault only if the replicas' checks fail too.
+        // Otherwise the primary's node seems to be at fault, and a change is allowed.
         boolean ofChecks =
             !draw.victim().equals("address")
                 && draw.check() != Check.NO_START
@@ -87,9 +87,9 @@ final class Incident {
       }
       case ALL_FOR_TWO_HOURS -> {
         shareACause(2 * HOUR);
-        // Skip the check if two primaries are writing. While one primary restarts, the other keeps
-        // writing, so the replicas soon have higher scores than the restarting one, and rightly
-        // replace it.
+        // The limit on changes does not apply if two primaries are writing. While one restarts, the
+        // other keeps writing, and the replicas copy those entries. They soon have more entries
+        // than the restarting primary, and rightly replace it.
         boolean overtaken = draw.primaries() == 2 && draw.writes();
         for (int hour = 0; hour < 2 && !overtaken; hour++) {
           require(Property.FEW_CHANGES, changesIn(hour) <= 2L * draw.copies() + 1);
@@ -175,8 +175,8 @@ final class Incident {
         return;
       }
     }
-    // No takeover is required if the failures are five minutes or more apart, because the cluster
-    // does not add up such failures.
+    // The deadline has passed without a takeover or advice. That is allowed only if the failures
+    // are five minutes or more apart, because the cluster then treats each as an isolated failure.
     if (draw.cycle() < 300) {
       database.note(status());
       database.violate(mustTakeOver(first, sick) ? Property.TAKEOVER : Property.ADVICE);
@@ -203,16 +203,18 @@ final class Incident {
    * </ul>
    */
   private boolean mustTakeOver(String first, Set<String> sick) {
-    // Suppose that every node has already failed as the primary, and that the fault shows only in
-    // that role. Then no replica can prove that it would work now, so no takeover is required. (If
-    // five minutes without a failure were proof enough, the primary would change twelve times an
-    // hour.) The same holds if "address" fails and the replicas' checks need a primary.
+    // After a fault on all nodes, every node may already have failed as the primary. The cluster
+    // then needs evidence that a replica would do better now. A replica's checks give no such
+    // evidence if the fault shows only on a primary, or if they fail whenever "address" takes the
+    // primary down. So no takeover is required. Simply trying another replica every five minutes
+    // would change the primary twelve times an hour.
     boolean hadTurns =
         draw.scope() == Scope.PRIMARY_AFTER_A_SHARED_CAUSE
             && (draw.onlyAsPrimary()
                 || (draw.victim().equals("address") && draw.link() != Link.NONE));
-    // Promotion scores are one check old. So the cluster may take a replica for the best one
-    // although "address" fails on that replica's node too.
+    // If "address" fails on a replica's node too, that replica cannot take over. With changing
+    // scores, it may still look like the best replica, because the scores are one check old. The
+    // cluster promotes only the best replica, so no takeover is required.
     boolean bestIsSick =
         draw.victim().equals("address") && sick.size() > 1 && draw.scores() == Scores.MOVING;
     if (draw.shape() == Shape.CONFINED || hadTurns || bestIsSick) {
@@ -248,9 +250,9 @@ final class Incident {
     }
     String to = move.group(2);
     if (sick.contains(to)) {
-      // Advice to move to a node that also has the fault is accepted if the cluster cannot see that
-      // fault. It cannot if all replicas fail for lack of a primary, or if the fault shows only on
-      // a primary.
+      // The status advises a move to a node that has the fault too. That is acceptable only if the
+      // cluster cannot know better: either the fault shows only on a primary, or all replicas fail
+      // alike because their checks need a primary.
       return (draw.link() != Link.NONE || draw.onlyAsPrimary()) && !database.holders().contains(to);
     }
     boolean loses =

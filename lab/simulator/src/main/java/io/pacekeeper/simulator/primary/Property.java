@@ -10,15 +10,15 @@ package io.pacekeeper.simulator.primary;
  */
 enum Property {
   /**
-   * A working replica takes over within the bound, provided that no entries are lost by the change,
-   * or that the replica itself never fails.
+   * A working replica takes over within the bound that is defined above. If the takeover would lose
+   * entries, it is required only if that replica never fails.
    */
   TAKEOVER,
 
   /**
-   * If the cluster need not change the primary by itself, the status suggests a move. The cluster
-   * must accept that move, and the move must help. If a constraint forbids every move, the status
-   * names that constraint instead.
+   * If a failing primary is not replaced automatically, the status suggests a move. When an
+   * administrator requests that move, a working replica takes over. If a constraint forbids every
+   * move, the status names that constraint instead.
    */
   ADVICE,
 

@@ -16,13 +16,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a settled cluster whose nodes have different releases, or in which a release has
- * disappeared. Each check returns what is wrong, or null. The rules are:
+ * Checks a cluster whose nodes have different releases, or which has lost all nodes of a release.
+ * It is called when the cluster has finished reacting to the last change. Each check returns what
+ * is wrong, or null. The rules are:
  *
  * <ul>
  *   <li>Services that are tied to each other, as by a constraint, all get their definitions from
- *       the same running release. That can be any release that is not overridden by a higher
- *       version.
+ *       one release. Any running release will do, unless a release with a higher version is
+ *       running.
  *   <li>Each of these services runs if it would run in a cluster of only that release's nodes.
  *   <li>The status names the services that do not run.
  * </ul>
@@ -30,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * <p>There are two exceptions, which the status must report:
  *
  * <ul>
- *   <li>A service whose kind has changed may wait while its old instance is unmanaged, and so
- *       cannot be stopped.
- *   <li>If two services must both run beside a third one, but their code is on different nodes, one
+ *   <li>A service must stop before it can change its kind, for example to become a clone. If the
+ *       cluster may not stop it, as in maintenance, the new definition has to wait.
+ *   <li>Two services may both have to run beside a third one. If no node has the code of both, one
  *       of them may stay stopped.
  * </ul>
  */

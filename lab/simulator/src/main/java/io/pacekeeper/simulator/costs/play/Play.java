@@ -9,16 +9,21 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs one random scenario (a draw) on an in-memory test cluster, and measures its costs. The
- * cluster settles, the incidents begin at their drawn times, and half an hour of virtual time
- * passes. For example, if the checks of a service fail, {@link Accounts} records idle time until an
- * instance of the service works again. On one build, the same draw always has the same costs.
+ * Runs one random scenario (a {@link Draw}) on an in-memory test cluster, and measures its costs.
+ * After a warm-up, the scenario's incidents occur during up to half an hour of virtual time.
+ * {@link Accounts} adds up the costs, such as the time for which a service has no working instance.
+ * On one build, the same scenario always has the same costs.
  *
- * <p>A draw has two to four nodes with services, clones, shards, a primary or a job. Its incidents
- * are failing or hanging checks, failing starts or runs, nodes that crash, leave or are cut off,
- * and outages of the store. The instances of a promotable service may have equal scores, the score
- * 0, or none. The simulation does not cover peers, companions, external agents, real stores or the
- * status.
+ * <p>A scenario has two to four nodes with services, clones, shards, a primary or a job. Promotion
+ * scores may be equal, 0 or absent. The possible incidents are:
+ *
+ * <ul>
+ *   <li>Checks fail or hang, or starts or runs fail.
+ *   <li>A node crashes, leaves, is cut off, goes into standby or is redeployed.
+ *   <li>The store has an outage.
+ * </ul>
+ *
+ * <p>The simulation does not cover peers, companions, external agents, real stores or the status.
  */
 final class Play {
   /** The fraction keeps the incidents off the moments of the checks. */
