@@ -22,9 +22,11 @@ public final class CurrentRun {
   }
 
   /**
-   * Returns whether a run was interrupted, or has noticed the request to end. A run that continues
-   * in its grace period has not been told to end, so a failed call may still be retried. {@link
-   * #givesUp} differs in this: it can be true during the grace period.
+   * Returns whether a run was interrupted, or has seen that it must end, as through {@link
+   * JobRun#isAskedToEnd}. If so, a failed call of the job's method must not be retried.
+   *
+   * <p>The start of a grace period does not count, because the run may go on. {@link #givesUp} does
+   * count it.
    */
   public static boolean wasToldToEnd(@Nullable JobRun run) {
     return run instanceof RunActivation own && own.wasToldToEnd();

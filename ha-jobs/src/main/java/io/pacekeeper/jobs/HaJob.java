@@ -12,13 +12,17 @@ import java.lang.annotation.Target;
  * run lasts until that stage completes.
  *
  * <p>Set one of {@link #cron}, {@link #fixedRate} and {@link #fixedDelay}. A duration needs a unit,
- * as in {@code 30s}. Without Spring, call {@link Job#annotated}, or add the {@code @HaResource}
- * object to the node.
+ * as in {@code 30s}. Without Spring, create the jobs with {@link Job#annotated}. The jobs of a
+ * {@code @HaResource} object need no such call: the node adds them with the object.
  *
- * <p>If the class is a {@code @HaResource}, its jobs run only where that service is active: on the
- * primary of a promotable service, or on any one instance of a clone. The class's annotations then
- * configure the service. On any other class, {@code @Location}, {@code @Colocate} and
- * {@code @StartAfter} apply to all its jobs, and the other annotations for services are refused.
+ * <p>Where the job runs depends on the method's class:
+ *
+ * <ul>
+ *   <li>If the class is a {@code @HaResource}, the job runs where that service is active: on the
+ *       primary of a promotable service, or on any one instance of a clone.
+ *   <li>Otherwise the class's {@code @Location}, {@code @Colocate} and {@code @StartAfter} apply to
+ *       the job. Annotations that only services can use, such as {@code @Monitor}, are refused.
+ * </ul>
  *
  * <h2>In Spring</h2>
  *
@@ -36,14 +40,15 @@ import java.lang.annotation.Target;
  * {@code @Async} does not.
  *
  * <ul>
- *   <li>The run fails if advice skips the method, or swallows the exception of the last call.
- *   <li>Advice may call the method several times, for example once for each tenant. Once the run
- *       was interrupted or has noticed the request to end, a further call is refused, and the run
- *       then does not succeed.
+ *   <li>The run fails if advice never calls the method. It also fails if the last call throws, even
+ *       if advice catches the exception.
+ *   <li>Advice may call the method several times, for example once for each tenant. A further call
+ *       is refused once the run was interrupted or has seen that it must end, as through {@link
+ *       JobRun#isAskedToEnd}. After such a refusal, the run does not count as a success.
  *   <li>If the method returns a {@code CompletionStage}, the run waits for the stages of all calls.
  *       If a stage fails, the run fails, unless retry advice has repeated that call.
- *   <li>Your own advice counts as retry advice if its class name contains {@code Retry}. Its {@code
- *       proceed()} then throws if the stage fails.
+ *   <li>Your own advice counts as retry advice if its class name contains {@code Retry}. In such
+ *       advice, {@code proceed()} throws if the returned stage fails.
  * </ul>
  */
 @Documented
@@ -87,8 +92,9 @@ public @interface HaJob {
   boolean exactlyOnce() default false;
 
   /**
-   * Whether a successful run also does the work of earlier due times that have failed. Set this
-   * option if the job calls {@link JobRun#dueTime} only for a key or for logging. See {@link
+   * Whether a successful run also does the work of earlier runs that have failed. If a job calls
+   * {@link JobRun#dueTime}, Pacekeeper normally assumes that each run handles only its own period.
+   * Set this option if the job needs the due time only as a key or for logging. See {@link
    * Job#makesUpForEarlier}.
    */
   boolean makesUpForEarlier() default false;

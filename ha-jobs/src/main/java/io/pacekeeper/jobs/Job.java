@@ -74,16 +74,18 @@ public final class Job {
    * crontab. The expression {@code -} turns the job off on this node, and with {@code @manual} the
    * job runs only on request.
    *
-   * <p>If six fields restrict both the day of the month and the weekday, a day must match both.
-   * With five fields, either is enough, unless one of the two begins with an asterisk. So {@code 0
-   * 0 3 13 * FRI} runs only on Friday the 13th, but {@code 0 3 13 * FRI} on every 13th and every
-   * Friday.
+   * <p>The two forms differ if you give both a day of the month and a weekday. With six fields,
+   * both must match, so {@code 0 0 3 13 * FRI} runs only on Friday the 13th. With five fields, one
+   * match is enough, so {@code 0 3 13 * FRI} runs on every 13th and every Friday. A crontab has one
+   * exception, which applies here too: if one of the two fields begins with an asterisk, both must
+   * match.
    *
    * <p>If you change a schedule to {@code @manual}, the job keeps its pending retries and open due
    * times. If you change it back, the job does not catch up on the time in between.
    *
-   * <p>A job that keeps failing normally {@linkplain #retries moves to another node}. A manual job
-   * does so only when a retry is pending.
+   * <p>After repeated failures, a job {@linkplain #retries moves to another node}. A job that runs
+   * only on request moves only if it has a retry pending.
+   * @manual} job moves only if it has a retry pending.
    */
   public static Job cron(String id, String expression, ZoneId zone, Body body) {
     return new Job(
@@ -163,11 +165,12 @@ public final class Job {
    *       five minutes.
    * </ul>
    *
-   * <p>With 0, a late run is skipped, unless Pacekeeper itself has delayed the run by waiting for a
-   * free thread, for the backoff after crashes, or for a run on a lost node to end.
+   * <p>With 0, a late run is skipped, but not if Pacekeeper itself has caused the delay. That is
+   * the case if the run had to wait for a free thread, for the backoff after crashes, or for the
+   * end of a run on a lost node.
    *
-   * <p>A job does not catch up on a period in which it was turned off on all nodes. A node that is
-   * down counts as one of these nodes while the status still lists it.
+   * <p>A job does not catch up on a period in which it was turned off on every node that the status
+   * lists, including nodes that are down.
    */
   public Job catchUp(int value) {
     catchUp = value;
@@ -198,9 +201,12 @@ public final class Job {
    * Declares that a successful run also does the work of earlier due times. Default false.
    *
    * <p>If a job {@linkplain JobRun#dueTime reads its due time}, Pacekeeper normally assumes that
-   * each run handles only its own period, and keeps failed due times open. Set this option if the
-   * job uses the time only as a key or for logging. Failed due times then stay open only if {@link
-   * #catchUp} is above 1. The option cannot be combined with {@link #exactlyOnce}.
+   * each run handles only its own period. So if Monday's run fails, Monday stays open even after
+   * Tuesday's run has succeeded. Set this option to turn that assumption off, for a job that uses
+   * the time only as a key or for logging.
+   *
+   * <p>With a {@link #catchUp} above 1, failed due times stay open despite this option. The option
+   * cannot be combined with {@link #exactlyOnce}.
    */
   public Job makesUpForEarlier(boolean value) {
     makesUpForEarlier = value;
@@ -213,10 +219,12 @@ public final class Job {
    * <p>Retries survive a failover. The exception is logged as a warning if the run is tried again
    * or was asked to end, and otherwise as an error.
    *
-   * <p>After three failures in a row, the job moves to another node. If constraints tie the job to
-   * services, it moves only after ten minutes of failures. Such a job does not move again until a
-   * run succeeds or an administrator runs {@code pk resource cleanup}. To move the job after every
-   * five failures instead, add {@code resource(it -> it.migrationThreshold(5))}.
+   * <p>After three failures in a row, the job moves to another node. To choose another number, add
+   * for example {@code resource(it -> it.migrationThreshold(5))}.
+   *
+   * <p>By default, a job that constraints tie to services moves more rarely, because the services
+   * may have to move with it. It moves after ten minutes of failures, and then not again until a
+   * run succeeds or an administrator runs {@code pk resource cleanup}.
    */
   public Job retries(int value) {
     retries = value;
@@ -241,17 +249,19 @@ public final class Job {
 
   /**
    * Sets how long a stop of the job, as in a deployment, waits for the current run before
-   * interrupting it. Default one minute. This timeout does not apply when the node's lease ends:
-   * the run is then interrupted at once, unless it has a <em>grace period</em>, a time for which it
-   * may outlive the lease.
+   * interrupting it. Default one minute. After the interrupt, the run has at least 10 seconds to
+   * end. If it takes longer while its node is shutting down, the node halts its JVM.
    *
-   * <p>When a node shuts down, its services do not wait for the run, unless constraints tie them to
-   * the job. The run gets its full timeout regardless of the node's {@code drainTimeout} and {@code
-   * operationThreads}.
+   * <p>This timeout does not apply when the node's lease ends. The run is then interrupted at once,
+   * unless it has a <em>grace period</em>, a time for which it may outlive the lease.
    *
-   * <p>If the run does not end in time, the node halts its JVM. While a deployment is changing this
-   * timeout, the time of that halt follows from the value in the release that is in force. The run
-   * is interrupted at least 10 seconds before the halt.
+   * <p>When a node shuts down, the run gets its full timeout, whatever the node's {@code
+   * drainTimeout} and {@code operationThreads} are. The node's services stop without waiting for
+   * the run, unless constraints tie them to the job.
+   *
+   * <p>During a deployment, a node's own value may differ from that of the release in force. The
+   * release in force then determines when the node may halt. If necessary, the node interrupts the
+   * run earlier, so that the run still has its 10 seconds.
    */
   public Job stopTimeout(Duration value) {
     stopTimeout = Objects.requireNonNull(value, "stopTimeout");
@@ -259,10 +269,12 @@ public final class Job {
   }
 
   /**
-   * Sets whether the job abandons a run that ignores its interrupt, so that the next run may
-   * overlap the abandoned one. Default false: the job stays on its node until the run ends. The
-   * node then halts its JVM if it has to leave the cluster, or if both its lease and the run's
-   * {@linkplain #stopTimeout(Duration) grace period} end.
+   * Sets whether the job abandons a run that ignores its interrupt. The next run may then overlap
+   * the abandoned one. Default false.
+   *
+   * <p>Without this option, the job waits on its node until the run ends. The node halts its JVM if
+   * it cannot wait any longer: when it has to leave the cluster, or when both its lease and the
+   * run's {@linkplain #stopTimeout(Duration) grace period} end.
    *
    * <p>With this option, a run is abandoned in two cases:
    *
@@ -273,10 +285,10 @@ public final class Job {
    *       runs have a higher fencing token. The abandoned due time runs again only on request.
    * </ul>
    *
-   * <p>The restart moves the job to another node if there is one. If constraints tie the job to
-   * services, it restarts on the same node, together with the services that start after it. The
-   * restart is postponed while the job is unmanaged or in maintenance, or while three abandoned
-   * runs are still going on in its node.
+   * <p>In the second case, the job restarts on another node if there is one. A job that constraints
+   * tie to services restarts on the same node instead, and the services that start after it restart
+   * too. The restart is postponed while the cluster may not stop the job, as in maintenance, or
+   * while three of its abandoned runs are still running on the node.
    *
    * <p>For an abandoned run, these rules apply:
    *
@@ -297,8 +309,9 @@ public final class Job {
    * it.after("database"))}. The settings of the stop cannot be changed here.
    *
    * <p>A constraint such as {@code after} ties the job to a service. If an administrator moves that
-   * service while the job is between runs, the job stops at once. If a new release removes the
-   * service, the service stops without waiting for the job's run.
+   * service, the job stops first: at once if it is between runs, and otherwise when its run has
+   * ended. But if a new release removes the service, the service stops without waiting for the
+   * job's run.
    */
   public Job resource(Consumer<? super Resource.Builder> more) {
     settings = settings.andThen(more);

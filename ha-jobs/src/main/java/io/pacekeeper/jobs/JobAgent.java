@@ -403,8 +403,8 @@ final class JobAgent implements ResourceAgent {
       Throwable thrown = null;
       try {
         CurrentRun.call(body, run);
-        // A run that returned because the job is stopping normally does not count as a success.
-        // With exactlyOnce, only the commit decides that.
+        // If the method returned because the job is stopping, its work may be incomplete, so throw.
+        // An exactlyOnce run needs no such check, because its commit decides whether it succeeded.
         if (run.transaction == null) {
           run.throwIfEndedEarly();
         }
@@ -518,8 +518,8 @@ final class JobAgent implements ResourceAgent {
 
     /** Under the lock, because a timeout also asks the run to end. */
     private synchronized Cause cause(RunActivation run, Throwable thrown) {
-      // A run that returned because the job is stopping may already have committed its work. Do not
-      // report that run as timed out, because the job would then retry it.
+      // A timed-out run is retried like a failed one. But if the method returned normally because
+      // the job is stopping, its work may be done, so that run does not count as timed out.
       if (machine.hasTimedOut() && !run.hasEndedEarly()) {
         return Cause.TIMED_OUT;
       }

@@ -125,7 +125,7 @@ public final class JobMethod {
     return method.getAnnotation(HaJob.class).exactlyOnce();
   }
 
-  /** Returns whether the job repeats a run that was interrupted or has ended early. */
+  /** Returns whether the job repeats a run that a crash or a stop has cut short. */
   public boolean repeatsInterrupted() {
     HaJob set = method.getAnnotation(HaJob.class);
     return set.exactlyOnce() || set.repeatInterrupted();

@@ -29,14 +29,16 @@ public interface JobRun {
   long fencingToken();
 
   /**
-   * Returns whether the cluster has asked this run to end, and is waiting for it. Call this method
-   * before each step of the work, but not after the last one, because a result of true can change
-   * the run's outcome:
+   * Returns whether this run should end now, because the job is stopping or the run has exceeded
+   * its {@linkplain Job#timeout timeout}.
    *
-   * <ul>
-   *   <li>If the job is stopping, the run counts as ended early, even if it then returns normally.
-   *   <li>If the job's own timeout has passed, the run fails only if it throws.
-   * </ul>
+   * <p>This getter has a side effect. Once it has returned true while the job is stopping,
+   * Pacekeeper assumes that the run has skipped some work. The run then does not count as a
+   * success, even if it returns normally. So call this method before each step of the work, but not
+   * after the last one.
+   *
+   * <p>After a mere timeout, a run that returns normally still succeeds. With {@link
+   * Job#exactlyOnce}, only the commit decides whether a run succeeds.
    */
   boolean isAskedToEnd();
 
@@ -56,10 +58,10 @@ public interface JobRun {
    * Returns the activation of this run. It is valid until the run ends or is interrupted, so it
    * stays valid while a deployment waits for the run.
    *
-   * <p>You can store 9 keys and 2 KB in the job's checkpoints. No key may begin with {@code job.}.
-   * Saves have a rate limit, and a save that exceeds it waits. Pacekeeper's own two saves for each
-   * run count towards that limit. During the run's grace period, a save waits until the store is
-   * reachable again.
+   * <p>The activation's checkpoints can hold 9 keys and 2 KB of your data. No key may begin with
+   * {@code job.}. A save waits if the job exceeds the rate limit for saves. That limit also counts
+   * the two saves that Pacekeeper itself makes for each run. During the run's grace period, a save
+   * waits until the store is reachable again.
    */
   Activation activation();
 

@@ -160,8 +160,9 @@ final class RunActivation implements JobRun, Activation {
   }
 
   /**
-   * Remembers that the job was stopping when the run was told to end. If the lease is renewed
-   * afterwards, {@link #isJobStopping} can become false again, but the run has still ended early.
+   * Records whether the job is stopping at the moment when the run is told to end. {@link
+   * #throwIfEndedEarly} cannot rely on asking later, because {@link #isJobStopping} becomes false
+   * again if the node renews its lease after all.
    */
   private void noteStop() {
     if (isJobStopping()) {
@@ -191,13 +192,17 @@ final class RunActivation implements JobRun, Activation {
   }
 
   /**
-   * Throws if the job's method has returned because the job is stopping, since its work may then be
-   * incomplete. That is assumed if the run has noticed the request to end, or has returned soon
-   * after the stop interrupted it. A run that returns much later has evidently ignored the
-   * interrupt and finished its work.
+   * Throws if the job's method seems to have returned because the job is stopping, since its work
+   * may then be incomplete. Either of two signs is enough:
    *
-   * <p>An interrupt from the job's own timeout does not make this method throw. An application may
-   * deliberately work until that timeout and then return, and such a run must not be retried.
+   * <ul>
+   *   <li>The run has seen that it must end, as through {@link #isAskedToEnd}.
+   *   <li>The run has returned within 10 s of the stop's interrupt. A run that returns later is
+   *       assumed to have ignored the interrupt and finished its work.
+   * </ul>
+   *
+   * <p>The interrupt at the run's own timeout is no such sign, because an application may
+   * deliberately work until that timeout and then return.
    */
   void throwIfEndedEarly() {
     boolean obeyedInterrupt =

@@ -57,8 +57,12 @@ final class RunTransaction {
     FAILED,
     /**
      * The database has refused or aborted the transaction, for example after a deadlock or a lost
-     * connection. The job retries such a run after each {@code retryDelay}, without limit, unless
-     * the run has ended early or has timed out during its work.
+     * connection. That is not the run's fault, so the job tries again after {@code retryDelay}
+     * without using up one of its {@code retries}.
+     *
+     * <p>Pacekeeper's own interrupt can abort a transaction too. So the run gets no such free retry
+     * if it gave up because the job is stopping, or if it exceeded its timeout after {@link
+     * RunTransaction#complete} had returned.
      */
     OBSTRUCTED,
     UNKNOWN
@@ -70,8 +74,9 @@ final class RunTransaction {
   }
 
   void complete(RunActivation run, Connection transaction) {
-    // With the driver's autosave, a transaction can still commit after a cancelled statement.
-    // Nothing can refuse that commit here, so an interrupt closes such a connection at once.
+    // An interrupt cancels the current statement, which normally makes the transaction fail. With
+    // the driver's autosave option, the transaction could still commit, without that statement's
+    // work. So an interrupt closes such a connection instead.
     watches.add(run.watchStatements(() -> abortIfLenient(transaction), () -> abort(transaction)));
     Checkpoints shared = job.checkpoints().in(transaction);
     // The read takes the lock. Look afterwards: an end from then on waits for this transaction.

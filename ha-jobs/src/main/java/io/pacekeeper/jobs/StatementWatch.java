@@ -8,13 +8,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Cancels the PostgreSQL statement in which an interrupted run is blocked. Neither JDBC nor the
- * driver says whether a connection is executing a statement, so this class looks for the driver in
- * the stack trace of the run's thread. The trace does not show which connection is in use, so a
- * statement on another PostgreSQL connection is mistaken for one on the watched connection.
+ * Cancels the PostgreSQL statement in which an interrupted run is blocked. JDBC cannot tell whether
+ * a connection is executing a statement, so this class looks for the driver's classes in the stack
+ * trace of the run's thread. The trace does not show which connection the thread is using, so this
+ * class assumes that it is the watched one.
  *
- * <p>Cancelling is not always enough: a commit must not be cancelled, and a client whose connection
- * was dropped stays blocked. So this class closes the connection in two cases:
+ * <p>Cancelling does not always free the thread: a commit must not be cancelled, and a broken
+ * connection cannot deliver the server's answer. So this class closes the connection in two cases:
  *
  * <ul>
  *   <li>The thread is still in the driver after 5 s. The wait is shorter if the job's stop has
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * </ul>
  *
  * <p>Otherwise the connection stays open, because a run that is merely slow must still be able to
- * commit. The same goes for the connections of other drivers.
+ * commit. Statements of other JDBC drivers are not detected.
  *
  * <p>See {@code docs/design/jobs.md#interrupting-sql}.
  */

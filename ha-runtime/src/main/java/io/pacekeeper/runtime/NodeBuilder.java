@@ -196,9 +196,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    *
    * <p>Give every node a port. Until all have one, an outage of the store can still stop resources.
    *
-   * <p>The peers that keep a node's lease alive are called its witnesses. To have witnesses, or to
-   * be one, a node must be able to reach the DC's port. The DC in turn must reach a node outside
-   * its own zone or host, or else no node has witnesses.
+   * <p>The peers that keep a node's lease alive are called its witnesses. A node can have
+   * witnesses, or be one, only if it can reach the DC's port. In addition, the DC must be able to
+   * reach a node outside its own zone or host. If it cannot, no node has witnesses.
    */
   public B peerPort(int port) {
     peers = peers.withPort(port);
@@ -345,9 +345,10 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    *
    * <p>Use {@link #start} with this setting, because {@link #join} gives up after its timeout.
    *
-   * <p>{@code pk cluster restore} ends the wait too. If the nodes log in with certificates or SASL,
-   * start one node before the restore, so that it sets the store's access lists. Then run the
-   * restore with a node's login. A standalone node must use the same cluster name as the backup.
+   * <p>The node also stops waiting when {@code pk cluster restore} restores a backup. If the nodes
+   * log in with certificates or SASL, start one node before the restore, because that node has to
+   * set the store's access lists. Then run the restore with a node's login. To restore into a
+   * standalone node, give it the cluster name of the backup.
    */
   public B awaitSetup(boolean wanted) {
     options = options.withJoining(new JoinOptions(wanted));
@@ -383,8 +384,9 @@ public abstract class NodeBuilder<B extends NodeBuilder<B>> {
    * at once if their version is higher. The default name is {@code default}, and the default
    * version is 1.
    *
-   * <p>Two nodes with the same application and version may declare different services. They count
-   * as different releases only if they disagree about:
+   * <p>Nodes with the same application and version need not declare the same services: one node may
+   * have a service that another lacks. They count as different releases only if they disagree
+   * about:
    *
    * <ul>
    *   <li>a service that both declare;

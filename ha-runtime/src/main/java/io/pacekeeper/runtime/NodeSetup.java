@@ -53,8 +53,9 @@ public record NodeSetup(
   }
 
   /**
-   * Sets the rule for environment variables that a parent shell has not passed on to this JVM. The
-   * rule gets such a variable's name and value. If it returns true, the node refuses to start.
+   * Sets which lost environment variables keep the node from starting. A variable is lost if the
+   * shell that started this JVM did not pass it on, as dash does with names that contain dots. The
+   * rule gets the variable's name and value, and returns true to refuse the start.
    */
   public static void judgeLostVariablesBy(
       NodeBuilder<?> builder, BiPredicate<String, String> rule) {

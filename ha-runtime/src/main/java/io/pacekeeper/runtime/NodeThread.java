@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * The thread that runs a node's loop. It sleeps until an input is posted or a timer is due, but
  * wakes often enough that {@link PauseMeter} does not mistake the sleep for a pause of the JVM.
  *
- * <p>An exception in the loop is a bug, and the thread ends. If resources may be active, the thread
- * halts the JVM first, because nothing could stop them any more. The failed thread also ends the
- * node's membership itself, because the JVM may be unable to start another thread for that.
+ * <p>An exception in the loop is a bug, and ends the thread. If resources may be active, the thread
+ * first halts the JVM, because without the loop nothing would stop them. It also ends the node's
+ * membership. That is not left to a new thread, because the JVM may be unable to start one.
  */
 final class NodeThread {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);

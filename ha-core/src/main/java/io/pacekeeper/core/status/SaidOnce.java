@@ -22,8 +22,9 @@ final class SaidOnce {
   private SaidOnce() {}
 
   /**
-   * Returns the explanation with each advised command given only once. A command stays in the
-   * overall remedy if it is there, and otherwise in the line of the first node that it applies to.
+   * Returns the explanation with each advised command given only once. A command that the overall
+   * remedy contains is removed from the lines of all nodes. Any other command stays only in the
+   * first line that has it.
    */
   static Explanation of(Explanation why) {
     List<NodeCase> cases = why.nodes().stream().map(SaidOnce::withoutStop).toList();
@@ -56,8 +57,8 @@ final class SaidOnce {
   }
 
   /**
-   * Removes the scores and "target-role is Stopped" from a node's line if the resource is disabled.
-   * Scores do not matter then, and the summary already says that it is disabled.
+   * Shortens a node's line if the resource is disabled. Removes the scores, which do not matter
+   * then, and the reason "target-role is Stopped", which the summary already gives.
    */
   private static NodeCase withoutStop(NodeCase node) {
     if (node.terms().stream().noneMatch(term -> term.source().equals(STOPPED))) {

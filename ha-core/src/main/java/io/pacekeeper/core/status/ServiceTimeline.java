@@ -26,27 +26,28 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows where and when each resource ran, and when it ran nowhere. The source is each node's log of
- * its activations. The DC's orders to start and stop would be unreliable, because an order may be
- * dropped, and nodes also stop resources without an order.
+ * Shows where and when each resource ran, and when it ran nowhere. The data comes from the log of
+ * activations that each node writes. The DC's orders are not used, because a node may never carry
+ * out an order, or may stop a resource without one.
  *
  * <p>An activation's {@link Span} begins when the start has finished, and ends when the stop begins
  * or a failure is noticed. Promotions are not shown. The timeline reaches as far back as the
  * cluster's history.
  *
- * <p>If it is unknown whether a resource ran, the timeline shows neither an activation nor an
- * outage. That is the case:
+ * <p>For some periods it is unknown whether a resource ran. The timeline then shows neither an
+ * activation nor an outage. These periods are:
  *
  * <ul>
- *   <li>between a lost node's last renewal of its lease and its fencing;
- *   <li>for the external agents of a lost node, until its host is fenced, the resource starts
- *       elsewhere, or the node is back;
- *   <li>after a failed stop, until the resource has stopped;
- *   <li>before a node's initial check (probe) found the resource already running;
- *   <li>if a node was deleted before a DC saw it leave. Its activations are lost, and no outage is
- *       shown until there is a DC again;
- *   <li>before the oldest entry of a full log. A node's log holds its last 100 activations, and up
- *       to 50 older ones that the activations of shards have pushed out.
+ *   <li>from a lost node's last renewal of its lease until its fencing;
+ *   <li>for a resource with an external agent, from the loss of its node until the host is fenced,
+ *       the resource starts elsewhere, or the node is back;
+ *   <li>from a failed stop until the resource has stopped;
+ *   <li>the time before a node found the resource already running;
+ *   <li>every gap between known activations, if a node was deleted with its log and no DC has
+ *       recorded its departure yet;
+ *   <li>the time before the oldest entry of a full log. A log holds the node's last 100
+ *       activations. If shards fill it, it also holds up to 50 older ones, mainly of other
+ *       services.
  * </ul>
  */
 public final class ServiceTimeline {
@@ -73,7 +74,10 @@ public final class ServiceTimeline {
   /** From when on the runs of all nodes are known. */
   private Instant complete = Instant.EPOCH;
 
-  /** Activations of shards are fully known only from this time on. The logs drop them first. */
+  /**
+   * No outage of a shard is shown before this time, because a full log may have dropped the shard's
+   * earlier activations. Logs keep the activations of other services longer.
+   */
   private Instant shardsComplete = Instant.EPOCH;
 
   /** Reads the documents of a cluster. */

@@ -43,9 +43,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>{@code mariadb} sets no scores while there is a primary. So a missing score does not count
  *       as negative.
- *   <li>{@code pgsql} gives even healthy replicas {@code -INFINITY} if it has {@code
- *       rep_mode=async} and three hosts. So its node attribute {@code ID-data-status} is checked
- *       instead.
+ *   <li>{@code pgsql} with {@code rep_mode=async} and three hosts gives even healthy replicas a
+ *       score of {@code -INFINITY}. So a replica counts as healthy if its node attribute {@code
+ *       ID-data-status} says that it is streaming.
  * </ul>
  */
 final class StandbyWarnings {

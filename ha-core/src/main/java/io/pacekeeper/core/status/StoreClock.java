@@ -14,13 +14,16 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the store's current time, for a store that reports only when each lease was last
- * renewed. If the newest lease looks fresh by the local clock, the local clock is used. Otherwise
- * there are two explanations: the clocks differ, or no node is renewing its lease. To tell them
- * apart, the caller keeps reading for about one renewal interval.
+ * Estimates the store's current time, which is needed to tell whether a lease has expired. Some
+ * stores do not report their time, but only when each lease was last renewed.
  *
- * <p>If no node has renewed for a minute, and the local clock is a minute behind, the leases look
- * fresh. Such an outage goes unnoticed.
+ * <p>Normally the latest renewal is close to the local time, and the local clock is used. If it is
+ * not close, either the two clocks differ or all nodes have stopped renewing. To find out which,
+ * the caller keeps reading for about one renewal interval. If a new renewal appears, its timestamp
+ * is taken as the store's time.
+ *
+ * <p>One case goes unnoticed: all nodes stopped renewing a minute ago, say, and the local clock
+ * happens to be a minute behind. The leases then look fresh.
  */
 public final class StoreClock {
   /** How long a reader pauses before it reads again. */

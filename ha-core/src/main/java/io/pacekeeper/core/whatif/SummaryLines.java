@@ -19,9 +19,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Lists a live cluster's planned and postponed actions, as lines for {@link SimulationText}. The
- * policy engine's own list would be inaccurate, because the scheduler afterwards adds, drops and
- * delays actions. A {@code Fence} line means that the cluster waits until that node is fenced.
+ * Turns the actions that a live cluster has planned or postponed into lines for {@link
+ * SimulationText}. The policy engine has such a list too, but that is only a draft, in which the
+ * scheduler then adds, drops and delays actions.
+ *
+ * <p>A {@code Fence} line means that the cluster waits until that node is fenced.
  */
 final class SummaryLines {
   /** The details that the verb already implies. */

@@ -32,9 +32,9 @@ public final class CronSchedule implements Schedule {
   private static final String MANUAL = "@MANUAL";
 
   /**
-   * The placeholder for the next due time of a {@code @manual} job. The stored status needs a date,
-   * and every version of Pacekeeper can parse this one. A schedule must always have a next due
-   * time, so the manual one repeats yearly after this date.
+   * The next due time of a {@code @manual} job. Such a job is never due, but its stored status
+   * needs a date, and every version of Pacekeeper can parse this one. Even after this date, {@link
+   * #after} must return a time, so the manual schedule then repeats yearly.
    */
   public static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
 

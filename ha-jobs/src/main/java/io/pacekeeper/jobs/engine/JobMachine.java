@@ -486,8 +486,8 @@ public final class JobMachine {
   }
 
   /**
-   * Resets the job's count of consecutive failures after {@code pk resource cleanup}. A job that is
-   * not active on any node misses the cleanup.
+   * Handles {@code pk resource cleanup} by resetting the job's count of consecutive failures. The
+   * command reaches only an active job, so a stopped job keeps its count.
    *
    * @param named whether the command named this job. If so, the job also drops its open due times,
    *     and forgets that the application has called {@code dueTime()}
@@ -629,9 +629,9 @@ public final class JobMachine {
   }
 
   /**
-   * Returns whether the run has exceeded its timeout by {@link #STOP_MARGIN}. The node closes a
-   * hung database connection 5 s after the timeout. The margin is longer than that, so that a run
-   * with such a connection fails and is retried instead of being abandoned.
+   * Returns whether the run is still going on {@link #STOP_MARGIN} (10 s) after its timeout, so
+   * that the job may abandon it. The delay helps a run that hangs in the database: the node closes
+   * its connection 5 s after the timeout, and the run then fails and can be retried.
    */
   private boolean isOvertime(long nanos) {
     return isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos();

@@ -123,9 +123,11 @@ public record JobOverview(
    * Returns the number of failures since the job's last success, or 0 if an administrator has
    * acknowledged them with {@code pk resource cleanup} for this job.
    *
-   * <p>The cleanup is inferred from its two effects: the count of consecutive failures is zero, and
-   * the failed due time is not open. A cleanup of all resources has only the first effect. It still
-   * counts while a retry is pending, because the due time is not open then.
+   * <p>The cleanup itself is not stored, so this method looks for its two effects: the count of
+   * consecutive failures is zero, and the last failed due time is not open.
+   *
+   * <p>A cleanup of all resources only resets the count, so it acknowledges the failures only if
+   * that due time is not open anyway, as while a retry is pending.
    */
   public static long unacknowledgedFailures(JobStatus status, JobLedger ledger) {
     JobLedger.Entry last =
@@ -135,8 +137,9 @@ public record JobOverview(
         || !status.setbacks().inARow().equals(JobStatus.Count.ZERO)) {
       return status.failures();
     }
-    // A zero count of consecutive failures normally shows a cleanup. But a run that ended early
-    // never raised that count, so for such a run check that the cleanup has dropped its due time.
+    // The count of consecutive failures is zero, which normally means that a cleanup has reset it.
+    // But a run that a stop of the job has cut short does not raise that count. For such a run, the
+    // only evidence of a cleanup is that its due time is listed as dropped.
     Instant due = last.dueTime();
     boolean acknowledged =
         last.cause() != JobStatus.Cause.GAVE_UP

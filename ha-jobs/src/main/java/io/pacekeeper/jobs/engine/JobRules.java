@@ -68,8 +68,9 @@ public record JobRules(
   private static final int MAX_DOUBLINGS = 4;
 
   /**
-   * A job that runs more often than this skips its missed due times instead of leaving them open,
-   * because it misses some in every failover. This limit does not apply with {@code exactlyOnce}.
+   * The shortest period at which a job leaves missed due times open for an administrator. A more
+   * frequent job skips them, because it would get new open ones in every failover. Jobs with {@code
+   * exactlyOnce} leave them open at any period.
    */
   private static final Duration MIN_OPEN_PERIOD = Duration.ofMinutes(5);
 
@@ -149,9 +150,10 @@ public record JobRules(
   }
 
   /**
-   * Returns whether calling {@code dueTime()} makes this job keep its failed due times open. A job
-   * that reads the time is assumed to handle only that period, so Tuesday's success does not make
-   * up for Monday. Returns false if the job's options already determine whether they stay open.
+   * Returns whether a call of {@code dueTime()} changes how this job treats its due times. Normally
+   * it does: the call suggests that each run handles only its own day, say, so a failed Monday must
+   * stay open after Tuesday's success. The call is ignored if the job never catches up, or has
+   * {@code makesUpForEarlier} or {@code exactlyOnce}.
    */
   boolean dependsOnReading() {
     return catchesUp() && !makesUpForEarlier && !exactlyOnce;

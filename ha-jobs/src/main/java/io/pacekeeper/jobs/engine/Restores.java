@@ -27,12 +27,14 @@ import org.jspecify.annotations.Nullable;
  *       without a warning.
  * </ul>
  *
- * <p>Due times are compared with the time of the restore, so the hosts' clocks must differ by less
- * than the store's downtime. They may differ by 10 s more if a running node noticed the restore.
+ * <p>A host whose clock is ahead could have run a due time that seems to lie after the restore, and
+ * the job would repeat that run. So the hosts' clocks must differ by less than the time for which
+ * the store was down. If a running node noticed the restore, 10 s more are allowed.
  *
  * @param restoredAt the time of the last restore, or null
- * @param apartAt the time of the last restore that may have affected only the store and not the
- *     application's tables, or null
+ * @param apartAt the time of the last restore that may have reset the store without resetting the
+ *     application's tables, or null. Only such a restore can make an {@code exactlyOnce} job repeat
+ *     its work
  */
 record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   /**
@@ -43,10 +45,9 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
   private static final Duration SKEW = Duration.ofMinutes(1);
 
   /**
-   * A job without a stored run is either new, or has lost its record in a restore of the store. For
-   * this long after a restore, the job assumes a loss, and leaves its first run to an
-   * administrator. Without this limit, one restore would affect new jobs with long periods for
-   * years.
+   * For how long a restore of the store affects jobs that have no stored run. Such a job may be
+   * new, or the restore may have erased its runs. During this time the job assumes the latter, and
+   * leaves its first run to an administrator. Jobs that are added later count as new.
    */
   private static final Duration CONCERNS_NEW_JOBS = Duration.ofDays(1);
 

@@ -53,7 +53,8 @@ public record JobStatus(
     /** It threw after its timeout. */
     TIMED_OUT,
     /**
-     * The cluster asked the run to end early, and the run then threw, returned or was abandoned.
+     * The run was cut short because its job had to stop. It threw, returned with work that may be
+     * incomplete, or was abandoned.
      */
     GAVE_UP,
     /** Its end was never stored, because its JVM or its lease ended first. */

@@ -25,10 +25,12 @@ import org.jspecify.annotations.Nullable;
  * schedule. An administrator's request to run a range is stored in the same line, so that the
  * request survives a failover.
  *
- * <p>Each range also has the reason why it is open. Pacekeeper 0.6.0 would throw on the reason
- * {@code MISSED}, so that reason is stored as {@code INTERRUPTED}, with the true reason in an
- * additional field. A node of 0.6.0 also discards lines of unknown kinds, so it forgets which due
- * times were skipped or dropped, but keeps the open ones.
+ * <p>Each range also has the reason why it is open. Pacekeeper 0.6.0 does not know the reason
+ * {@code MISSED}, and would throw on it. So the field for the reason then says {@code INTERRUPTED},
+ * and an additional field, which 0.6.0 ignores, holds the true reason.
+ *
+ * <p>A node of 0.6.0 discards lines of unknown kinds. It therefore forgets which due times were
+ * skipped or dropped, but it keeps the open ones.
  *
  * <p>See {@code docs/design/jobs.md#no-due-time-disappears}.
  */

@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Decides where resources should run, and which actions are needed to get them there. It follows
  * the rules of the cluster manager Pacemaker. The only inputs are the cluster's state and the time.
  *
- * <p>These differences from {@code crm_simulate} of Pacemaker 3.0.3 are known:
+ * <p>The results match those of Pacemaker 3.0.3's simulator, {@code crm_simulate}, except in the
+ * following known cases. They are described in Pacemaker's terms, and matter only if you compare
+ * the two.
  *
  * <ul>
  *   <li>If no member of a promotable group can be promoted, Pacemaker probes the group as if it
@@ -38,16 +40,18 @@ import org.jspecify.annotations.Nullable;
  *   <li>If capacity counts, Pacemaker can print more scores of -INFINITY for an instance of a
  *       promotable group that has a stopped member.
  *   <li>In two randomly generated test clusters, a promotion score differs for unknown reasons, but
- *       the actions are the same. In number 676, an inactive instance of a promotable group in
- *       maintenance has -INFINITY in Pacemaker and INFINITY here. In number 892, an instance that
- *       is colocated with a cloned group by a node attribute has 221 in Pacemaker and 121 here.
- *   <li>In a rule, a time without a date means the day of the decision. Pacemaker uses today's
- *       date.
+ *       the actions are the same. In one, an inactive instance of a promotable group in maintenance
+ *       has -INFINITY in Pacemaker and INFINITY here. In the other, an instance that is colocated
+ *       with a cloned group by a node attribute has 221 in Pacemaker and 121 here. The generator
+ *       numbers these clusters 676 and 892.
+ *   <li>If a rule has a time without a date, this engine takes the date from its input. Pacemaker
+ *       takes it from the system clock.
  *   <li>A recurring operation called {@code delete}, and a history entry without {@code id}, are
  *       handled differently.
  *   <li>If a node's history lists a resource twice, this engine shows it once.
- *   <li>Pacemaker follows every chain of colocations, although their number can double with each
- *       resource. This engine follows 100,000 chains, and after that counts only direct dependents.
+ *   <li>To add up scores, Pacemaker follows every chain of colocations, which can take exponential
+ *       time. This engine stops after 100,000 chains, and then counts only directly colocated
+ *       resources.
  *   <li>This engine prints no messages about changed fence devices during unfencing.
  * </ul>
  */

@@ -9,10 +9,14 @@ import io.pacekeeper.core.document.Transaction;
 import java.util.List;
 
 /**
- * Lets a save of checkpoints bypass the table that the application's transactions lock. That is
- * safe if no other node has taken the checkpoints over since this client's last save. So this class
- * remembers three values from each save: the fencing token, the document's version, and the commit
- * that created the document. If all three are unchanged, the server skips the table.
+ * Lets a node save checkpoints without using the table {@code saved}, which the application's
+ * transactions can lock for a long time.
+ *
+ * <p>Normally the server reads that table at each save, to see whether a new owner is taking the
+ * checkpoints over. That is unnecessary if this client has written the previous version itself,
+ * with the same fencing token. To recognize that case, this class remembers three values from each
+ * save: the token, the document's version, and the commit that created the document. If all three
+ * are unchanged, the server skips the table.
  *
  * <p>At most 5,000 documents are remembered, which is the most that a cluster can have.
  */

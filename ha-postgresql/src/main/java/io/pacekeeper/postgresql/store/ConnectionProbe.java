@@ -21,10 +21,12 @@ import java.util.concurrent.TimeoutException;
  * client's login has changed. In those cases the probe closes the client's connection, so that the
  * client reconnects. If the new connection fails for any other reason, the existing one is kept.
  *
- * <p>A probe runs every 20 s, or once per lease if that is shorter. PostgreSQL's smart shutdown
- * waits for all clients to disconnect, so with this probe the services stop within one interval
- * plus a lease. A probe detects nothing behind a connection pooler, or if the address leads to no
- * server.
+ * <p>A probe runs every 20 s, or once per lease if that is shorter. It detects nothing behind a
+ * connection pooler, or if the address leads to no server.
+ *
+ * <p>In a smart shutdown, PostgreSQL refuses new connections but keeps serving the existing ones,
+ * so the node would renew its lease for ever. With the probe, the node disconnects within one
+ * interval, and its services stop within one more lease.
  */
 final class ConnectionProbe {
   private static final BackgroundLog LOG = new BackgroundLog(ConnectionProbe.class);

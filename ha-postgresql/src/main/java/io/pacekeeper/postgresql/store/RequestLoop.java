@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The thread of a {@link PostgresLayer}. It keeps one connection, and sends one request at a time.
  *
- * <p>The node and its peers should treat a lock timeout, a deadlock or a full disk as an outage of
- * the store. So after such an error, this loop reports a lost connection, and then resumes its
- * session. It actually keeps the same connection, because new logins would add load to a struggling
- * server.
+ * <p>After a lock timeout, a deadlock or a full disk, the node and its peers should act as in an
+ * outage of the store. So this loop tells the node that the connection was lost, and then resumes
+ * the session. The connection is not really closed, because new logins would add load to a
+ * struggling server.
  */
 final class RequestLoop {
   static final String OWN_LOGIN =

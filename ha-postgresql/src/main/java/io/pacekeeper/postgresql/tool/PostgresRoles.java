@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresRoles {
   /**
-   * Selects each database group that a login belongs to, directly or through other groups. Each row
-   * also has the {@code REVOKE} statement that removes the login from the first group on that path.
-   * From PostgreSQL 16 on, the statement names the grantor, because {@code REVOKE} ends only one
-   * grantor's grant.
+   * Selects each database group that a login belongs to, with the {@code REVOKE} statement that
+   * ends the membership. If the login is in group A, and A is in group B, the row for B revokes A.
+   * From PostgreSQL 16 on, several users can each grant the same membership, so the statement names
+   * the user whose grant it ends.
    */
   private static final String MEMBERSHIPS =
       """
@@ -149,9 +149,11 @@ public final class PostgresRoles {
   }
 
   /**
-   * Throws if a login has the rights of the schema's owner, because such a login always has the
-   * Pacekeeper role {@code node}. A login that gets those rights only after {@code SET ROLE} is
-   * refused only if the schema lacks a migration, because older schemas treat that login as a node
+   * Throws if a login has the rights of the schema's owner. Such a login always has the Pacekeeper
+   * role {@code node}, so it cannot be limited to another role.
+   *
+   * <p>A login that first needs {@code SET ROLE} to get those rights is normally accepted. It is
+   * refused if the schema lacks a migration, because the old schema treats that login as a node
    * too.
    */
   private void requireNoOwner(String login) {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * Calls the annotated methods of an object. All activations of the resource share the object.
  *
  * <p>If a method returns a {@code CompletionStage}, its operation lasts until that stage completes.
- * Only a monitor's stage is abandoned at its timeout, which is safe because a monitor changes
- * nothing.
+ * There are two exceptions at a timeout. A monitor's stage is abandoned, which is safe because a
+ * monitor changes nothing. A notification's stage is kept, and later operations wait for it.
  */
 final class AnnotatedAgent implements ResourceAgent {
   private final MethodCalls calls;
@@ -27,8 +27,9 @@ final class AnnotatedAgent implements ResourceAgent {
   private volatile @Nullable Activation current;
 
   /**
-   * The {@code CompletionStage} of the last notification, kept so that later operations can wait
-   * for it. A notification that times out does not stop the service, so its work may continue.
+   * The {@code CompletionStage} of the last notification. If the notification times out, the
+   * service keeps running, and the stage may still be incomplete. So the next notification,
+   * promotion or stop waits for this stage.
    */
   private volatile @Nullable MethodStage notifying;
 
@@ -142,8 +143,8 @@ final class AnnotatedAgent implements ResourceAgent {
     }
     if (!completesUninterrupted(stage, granted)) {
       new InterruptedStage(method, end, stage, granted).finish(() -> end(end));
-      // The interrupt has ended the activation, so the operation fails even if its CompletionStage
-      // has succeeded in the meantime.
+      // After the interrupt, the activation was ended and the service may have been stopped. So the
+      // operation fails even if its CompletionStage has succeeded in the meantime.
       Throwable failure = stage.failure();
       throw (InterruptedException)
           new InterruptedException(

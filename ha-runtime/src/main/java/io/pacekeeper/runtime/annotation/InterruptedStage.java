@@ -12,18 +12,24 @@ import java.time.Duration;
  * Ends a start or promotion that the node has interrupted while the {@code CompletionStage} of its
  * method was still incomplete.
  *
- * <p>Suppose that a client retries its connection for ever, and the start times out after 20 s. The
- * node cannot abandon the stage, because the client could connect after the service has started on
- * another node. It cannot just wait either, because an outage of the database would then halt one
- * JVM after the other. So this class ends the activation, waits up to 10 s, and calls the stop
- * method early. That call closes the client, which fails the stage. The regular stop follows, and
- * closes anything that the start has opened in the meantime.
+ * <p>Suppose that a start waits for a client that keeps trying to connect to a database, and the
+ * start times out. The node cannot abandon the stage, because the client could still connect after
+ * the service has moved to another node. Nor can it just wait: it would have to halt its JVM in the
+ * end, and so would each node that tried the start next. So this class does the following:
  *
- * <p>The 10 s let a start that is merely slow finish, so that the stop method is called only once.
- * The wait is shorter if it would use more than half of the time that is left for stopping.
+ * <ol>
+ *   <li>It ends the activation.
+ *   <li>It waits up to 10 s, in case the start is merely slow. The wait uses at most half of the
+ *       time that is left for stopping.
+ *   <li>If the stage is still incomplete, it calls the stop method. That call closes the client,
+ *       which makes the stage fail.
+ * </ol>
  *
- * <p>All this happens within the start operation. If it were part of the stop, the stop's timeout
- * could halt the JVM although the start had not yet used up its own timeout.
+ * <p>The regular stop follows once the stage has completed, and closes anything that the start has
+ * opened in the meantime. So after step 3, the stop method is called twice.
+ *
+ * <p>The three steps belong to the start operation. If they belonged to the stop, a short stop
+ * timeout could halt the JVM while the start was still within its own timeout.
  *
  * <p>See {@code docs/design/services.md#asynchronous-methods}.
  */

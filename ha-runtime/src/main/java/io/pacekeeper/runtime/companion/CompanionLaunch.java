@@ -58,9 +58,8 @@ public record CompanionLaunch(
   }
 
   /**
-   * Returns a copy that tells the companion the length of the lease. If the companion kills the
-   * JVM, it can then report whether the CPU was throttled during that length of time before the
-   * kill.
+   * Returns a copy that tells the companion the length of the lease. When the companion kills a
+   * frozen JVM, it reports whether the CPU was throttled, and looks back one lease to find out.
    */
   public CompanionLaunch withLease(Duration lease) {
     SortedMap<String, String> more = new TreeMap<>(settings);

@@ -42,8 +42,8 @@ public class DebeziumChanges {
 
   public DebeziumChanges(Properties settings, Consumer<ChangeEvent<String, String>> sink) {
     // By default the engine retries a lost connection for ever. These two settings make it give up
-    // after 24 retries, or about half a minute. The engine never resets its count of retries, so 25
-    // short outages also end it. The node then restarts the service.
+    // after 24 retries, or about half a minute, and the node then restarts the service. The retries
+    // add up over the engine's lifetime, so 25 short outages cause a restart too.
     this.settings.setProperty("errors.max.retries", "24");
     this.settings.setProperty("retriable.restart.connector.wait.ms", "2000");
     // Shorten two timeouts, whose defaults would keep the engine running after its stop.

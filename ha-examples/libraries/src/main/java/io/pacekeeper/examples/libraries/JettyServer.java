@@ -43,9 +43,10 @@ public class JettyServer {
   }
 
   /**
-   * Reuses the server, because the handler keeps a reference to its session manager. The {@code
-   * GracefulHandler} is new, because the old one would still wait for the long polls that the last
-   * stop has cut off.
+   * Starts the same {@code Server} each time, because your handler keeps a reference to that
+   * server's session manager. The {@code GracefulHandler}, which counts open requests, is created
+   * anew. The old one would still count the long polls that the last stop has cut off, and the next
+   * stop would wait for them.
    */
   @Start
   public void start() throws Exception {
@@ -78,8 +79,8 @@ public class JettyServer {
   }
 
   /**
-   * A thread pool that holds the read lock during each task. The stop can then wait for busy
-   * threads with the write lock, because Jetty's own stop abandons them.
+   * A thread pool whose tasks {@link #stop} can wait for. Jetty's own stop returns even if a thread
+   * is still busy. So each task holds the read lock, and {@link #stop} waits for the write lock.
    */
   private final class Threads extends QueuedThreadPool {
     @Override

@@ -73,7 +73,7 @@ public final class KafkaLoop {
     }
   }
 
-  /** Throws if the brokers are unreachable, in which case {@code poll()} just returns nothing. */
+  /** Throws if the brokers are unreachable. {@code poll()} would just return no records. */
   private void requireBrokers(KafkaConsumer<?, ?> consumer) {
     // Check that the broker which coordinates the consumer group answers.
     consumer.committed(Set.of(new TopicPartition(topic, 0)), PATIENCE);
@@ -96,7 +96,7 @@ public final class KafkaLoop {
     settings.put("enable.auto.commit", false);
     // With the same id on all nodes, a successor does not wait 45 s for a crashed consumer.
     settings.put("group.instance.id", group);
-    // With the newer protocol "consumer", the successor would wait despite the shared instance id.
+    // That works only with the classic protocol, and not with the newer protocol "consumer".
     settings.put("group.protocol", "classic");
     return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
   }

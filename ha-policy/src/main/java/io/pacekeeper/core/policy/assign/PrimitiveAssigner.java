@@ -100,8 +100,8 @@ final class PrimitiveAssigner {
   }
 
   private void addStickiness(WorkingPrimitive primitive, WorkingNode node, int score) {
-    // Add no stickiness on a node where the resource would wait a long time for another resource
-    // that must start first.
+    // Stickiness must not hold the resource on a node where it would have to wait long for a
+    // resource that it starts after.
     if (primitive.allowed().contains(node.index())
         && !primitive.top().isUnreadyFor(primitive, node)) {
       primitive.allowed().add(node.index(), score);

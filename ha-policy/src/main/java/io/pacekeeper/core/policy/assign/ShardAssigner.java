@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads shards so that each node gets about the same number, which Pacemaker does not do. Scores
- * only forbid or force a node. The rules are:
+ * Spreads shards so that each node gets about the same number. Pacemaker has no equivalent. A score
+ * matters here only if it forbids a node or forces a shard onto one. The rules are:
  *
  * <ol>
  *   <li>A shard that is running, or is stopped for a restart, keeps its node.
@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
  *       the configured limit on moves.
  * </ol>
  *
- * <p>Each move makes the numbers more even, so the moves come to an end. A move need not be
- * remembered between decisions: once the shard is stopping, rule 2 sends it to the emptiest node.
+ * <p>Each move makes the numbers more even, so the moves come to an end. The target of a move is
+ * not stored: while the shard is stopping, rule 1 no longer applies to it, so the next decision
+ * sends it to the emptiest node by rule 2.
  *
  * <p>See {@code docs/design/shards.md#balancing-without-memory}.
  */

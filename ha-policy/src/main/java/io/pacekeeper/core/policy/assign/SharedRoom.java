@@ -31,12 +31,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares the capacity of nodes between services and shards. Unlike Pacemaker, it also takes account
- * of resources that stop slowly, and keeps a service from needlessly displacing others.
+ * Divides the capacity of nodes between services and shards. It also adds two rules that Pacemaker
+ * lacks: a resource that is slow to stop still occupies its node, and a service does not push
+ * others off a node if it fits elsewhere.
  *
- * <p>Shards fit almost anywhere, so they are placed last, and move aside for a service that fits
- * nowhere else. If a priority or colocation causes shards to be placed earlier, the capacity that
- * later services need is reserved first.
+ * <p>Shards fit almost anywhere, so they are normally placed last, and move aside for a service
+ * that fits nowhere else. A priority or colocation can cause shards to be placed before some
+ * services. This class then first reserves the capacity that those services need.
  *
  * <p>See {@code docs/design/shards.md#sharing-a-node-with-services}.
  */

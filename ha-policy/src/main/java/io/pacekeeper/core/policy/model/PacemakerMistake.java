@@ -20,14 +20,15 @@ public enum PacemakerMistake {
   INTERPRETED_NAMES,
 
   /**
-   * Suppose that clone A is interleaved and must not run beside clone B. Pacemaker keeps each
-   * instance of A away from only one instance of B. It may then land beside another instance of B,
-   * and restart endlessly.
+   * Suppose that clone A must not run beside clone B, and is interleaved, which pairs each of its
+   * instances with one instance of B. Pacemaker keeps an instance of A away only from that partner.
+   * So the instance may be placed beside another instance of B, and restart endlessly.
    */
   INTERLEAVED_APART,
   /**
-   * Pacemaker places a resource early if it has a priority or colocated dependents. That resource
-   * can then push a running one off its node, although another node has free capacity.
+   * Pacemaker places a resource before others if it has a priority, or if others are colocated with
+   * it. That resource can then take the capacity of a running resource and force it to move,
+   * although another node has room.
    */
   NEEDLESS_DISPLACEMENT
 }
