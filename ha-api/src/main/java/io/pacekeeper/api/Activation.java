@@ -129,12 +129,13 @@ public interface Activation {
   }
 
   /**
-   * Registers an action that runs once, when this activation ends. The activation ends before
-   * {@link ResourceAgent#stop} is called, and the stop does not wait for the action. If the
-   * activation has already ended, the action runs immediately on the calling thread.
+   * Registers an action that runs once, when this activation ends. If the activation has already
+   * ended, the action runs immediately on the calling thread.
    *
-   * <p>If the node interrupts a start method that has returned a {@code CompletionStage}, the
-   * activation ends at that moment.
+   * <p>An activation normally ends shortly before {@link ResourceAgent#stop} is called, and the
+   * stop does not wait for the action. It ends sooner if the start method has returned a {@code
+   * CompletionStage} and the node interrupts that start: the activation then ends with the
+   * interrupt.
    */
   void onRevoked(Runnable action);
 

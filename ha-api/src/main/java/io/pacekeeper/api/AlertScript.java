@@ -20,13 +20,17 @@ import java.util.TreeMap;
  *     .recipient("operator@example.com");
  * }</pre>
  *
- * <p>The cluster never waits for the program. A failure is logged. Alerts can only be declared in
- * code, so that write access to the cluster's store is not enough to run programs on its hosts.
+ * <p>For an event of a resource, the program runs on that resource's node. For other events, it
+ * runs on the DC. If the DC itself is lost, the next DC reports that loss. Alerts can only be
+ * declared in code, so that write access to the cluster's store is not enough to run programs on
+ * its hosts.
  *
- * <p>The program gets no standard input, and its output is discarded. At most 200 alerts are
- * queued; beyond that, the oldest is dropped. If the DC's node is lost, the next DC sends the alert
- * about that loss. The environment contains {@code PACEKEEPER_cluster}, {@code PACEKEEPER_node}
- * (the node on which the program runs), and these variables:
+ * <p>The cluster never waits for the program, and only logs a failure. At most 200 alerts are
+ * queued; beyond that, the oldest is dropped. The program gets no standard input, and its output is
+ * discarded.
+ *
+ * <p>The environment contains {@code PACEKEEPER_cluster}, {@code PACEKEEPER_node} (the node on
+ * which the program runs), and these variables:
  *
  * <ul>
  *   <li>{@code CRM_alert_kind}: {@code node}, {@code fencing} or {@code resource}. There are no

@@ -87,22 +87,28 @@ public interface Checkpoints {
   CompletionStage<Void> saveAsync(Map<String, String> values);
 
   /**
-   * Returns a view of these checkpoints that takes part in the current transaction of a connection.
-   * The connection must be to the database that holds the cluster. Each method of the view, even
-   * {@code saveAsync}, runs a statement on the connection, checks the fencing token, and may wait
-   * for a row lock. A save takes effect if and only if the transaction commits, and has no rate
-   * limit. After a {@link CheckpointRefusedException}, roll the transaction back.
+   * Returns a view of these checkpoints that reads and saves within your own database transaction.
+   * A save takes effect if and only if that transaction commits, and has no rate limit. The
+   * connection must be to the database that holds the cluster.
    *
-   * <p>Once an activation has saved in a transaction, it can read and save its checkpoints only
-   * through this method.
+   * <p>Each method of the view, even {@code saveAsync}, blocks while it runs a statement on the
+   * connection. The statement checks the fencing token, and may wait for a row lock. Follow these
+   * rules:
    *
-   * <p>Read the values again in each transaction, because a failover of the database can lose the
-   * last save. If a service saves after such a loss without reading first, the service fails and is
-   * restarted. Under {@code serializable} isolation, a save can fail with SQL state 40001; retry
-   * the transaction.
+   * <ul>
+   *   <li>Once an activation has saved through such a view, use only such views for its later reads
+   *       and saves.
+   *   <li>Read the values again in each transaction. A failover of the database can lose the last
+   *       transaction, and a service that did not reread would skip the lost work. To prevent that,
+   *       a service that saves after such a loss without reading fails and is restarted.
+   *   <li>After a {@link CheckpointRefusedException}, roll the transaction back.
+   *   <li>If a save fails with SQL state 40001, retry the transaction. That can happen under {@code
+   *       serializable} isolation.
+   * </ul>
    *
-   * <p>The transaction locks one row, which blocks only this resource and maintenance of the
-   * schema. A node terminates the transaction in these cases:
+   * <p>Your transaction locks the row with this resource's checkpoints, which does not block other
+   * resources. So that the lock is not held forever, a node terminates the transaction in these
+   * cases:
    *
    * <ul>
    *   <li>The resource has stopped, or is starting on any node.
@@ -111,9 +117,9 @@ public interface Checkpoints {
    *       transactions then fail too.
    * </ul>
    *
-   * <p>{@code REINDEX} and {@code VACUUM FULL} on Pacekeeper's tables have to wait for the
-   * transaction. Meanwhile, other transactions that use checkpoints fail after 10 seconds, and have
-   * to be retried.
+   * <p>The lock also delays maintenance of Pacekeeper's tables, such as {@code REINDEX} and {@code
+   * VACUUM FULL}. While such a command waits, other transactions that use checkpoints queue behind
+   * it. They fail after 10 seconds, and have to be retried.
    *
    * @throws IllegalStateException if the cluster is not stored in a database
    */

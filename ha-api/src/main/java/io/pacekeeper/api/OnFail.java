@@ -3,14 +3,17 @@ package io.pacekeeper.api;
 /**
  * What the cluster does if an operation of a resource fails, like Pacemaker's {@code on-fail}.
  *
- * <p>By default, a service restarts after a failure, and moves to another node at its third
- * failure. It moves only if both its start and the failed operation are set to {@link #RESTART} or
- * {@link #FENCE}, and the cluster does not set {@code start-failure-is-fatal}. With {@link
- * #IGNORE}, {@link #STOP}, {@link #BLOCK} or {@link #STANDBY}, the cluster does not retry a failed
- * operation.
+ * <p>By default, a failed service is restarted on its node, and its third failure moves it to
+ * another node. That move requires {@link #RESTART} or {@link #FENCE} on both the start and the
+ * operation that failed. It also requires that the cluster property {@code start-failure-is-fatal}
+ * is not set at all.
  *
- * <p>After a failed demotion, the instance is stopped before another one is promoted, even with
- * {@code IGNORE}. With {@code BLOCK}, the instance is left alone and keeps its role.
+ * <p>With {@link #IGNORE}, {@link #STOP}, {@link #BLOCK} or {@link #STANDBY}, the cluster does not
+ * retry a failed operation.
+ *
+ * <p>A failed demotion cannot be ignored, because the instance may still act as primary. So even
+ * with {@code IGNORE}, the cluster stops that instance before it promotes another one. Only with
+ * {@code BLOCK} is the instance left running, and it then remains the primary.
  */
 public enum OnFail {
   /** Counts the failure, but continues as if the operation had succeeded. */

@@ -386,12 +386,17 @@ public final class Resource {
     }
 
     /**
-     * Declares that the stop may wait a long time for work to finish. The stop must then end that
-     * work when {@link Activation#untilForcedStop} reaches zero.
+     * Declares that this resource's stop may take long, because it waits for work to finish. The
+     * stop must still abort that work when {@link Activation#untilForcedStop} reaches zero.
      *
-     * <p>The node limits the number of concurrent stops ({@code operationThreads}), and warns of a
-     * stop or demotion that takes longer than the stop budget, the time that is reserved for stops
-     * at the end of a lease. A long stop is exempt from this limit and from this warning.
+     * <p>This setting has two effects:
+     *
+     * <ul>
+     *   <li>The stop does not count against {@code operationThreads}, the node's limit on
+     *       concurrent stops.
+     *   <li>The node does not warn if a stop or demotion takes longer than the stop budget, which
+     *       is the time reserved for stops at the end of a lease.
+     * </ul>
      */
     public Builder longStop() {
       handling = handling.withLongStop(true);
@@ -625,8 +630,8 @@ public final class Resource {
     /**
      * Returns the resource.
      *
-     * @throws IllegalArgumentException if a setting is not valid, or if a monitor is declared
-     *     although {@code whileOpen} was given no {@link Check} for that monitor to call
+     * @throws IllegalArgumentException if a setting is not valid, or if the resource has a monitor
+     *     but was created by {@code whileOpen} without a {@link Check}
      */
     public Resource build() {
       if (agents instanceof Unchecked && !monitors.isEmpty()) {

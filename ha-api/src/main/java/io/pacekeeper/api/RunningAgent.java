@@ -12,15 +12,16 @@ import org.jspecify.annotations.Nullable;
  * Runs a resource's long-running code (its body) on a thread of its own, and interrupts that thread
  * to stop the resource.
  *
- * <p>A body that has noticed the stop through its activation, for example with {@code isValid()},
- * is already cleaning up. An interrupt would close the NIO channels that it still has to flush. So
- * the stop delays the interrupt of such a body by 2.5 s or half of the stop's time, whichever is
- * less. If the body still runs then, it is interrupted, and a warning is logged.
+ * <p>An interrupt can harm a body that is already cleaning up, because it closes the NIO channels
+ * that the body still has to flush. This class assumes that a body is cleaning up once it has
+ * learned of the stop from its activation, for example from {@code isValid()}. Such a body gets 2.5
+ * s to finish, or half of the stop's time if that is less. Only then is it interrupted, with a
+ * warning in the log.
  *
- * <p>A body may also notice the stop after the interrupt was sent, for example at the end of a long
- * iteration. If the interrupt flag is still set, this class clears the flag and begins the same
- * delay. If the body has already consumed the interrupt, it gets no second one, because that would
- * cut its cleanup short.
+ * <p>A busy body may call {@code isValid()} only after it has been interrupted. If its interrupt
+ * flag is still set then, this class clears the flag and gives the body the same time to finish. If
+ * the body has cleared the flag itself, it is not interrupted again, because that would cut its
+ * cleanup short.
  *
  * <p>See {@code docs/design/failures.md#stopping-without-losing-writes}.
  */
@@ -178,10 +179,12 @@ final class RunningAgent implements ResourceAgent {
   }
 
   /**
-   * Returns whether an exception is just the body's normal reaction to the stop, and needs no
-   * warning. That exception may be wrapped in unchecked exceptions, because a {@code Runnable}
-   * cannot throw an {@code InterruptedException}. A suppressed exception means that a close in
-   * try-with-resources has failed, which does need a warning.
+   * Returns whether an exception only shows that the body has obeyed the stop, and so needs no
+   * warning. An example is an {@code InterruptedException}, even inside an unchecked wrapper, which
+   * a {@code Runnable} has to use.
+   *
+   * <p>Returns false if there is a suppressed exception, because that means that try-with-resources
+   * has failed to close something.
    */
   private static boolean onlyEndsTheBody(Throwable thrown) {
     Throwable at = thrown;

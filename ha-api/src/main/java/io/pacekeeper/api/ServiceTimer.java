@@ -16,8 +16,9 @@ import java.util.concurrent.Future;
  * after half of the {@linkplain Activation#stopTimeLeft stop's remaining time}. <b>A task that is
  * still running when the stop times out halts the JVM.</b>
  *
- * <p>To avoid a deadlock, the node does not wait for a task that is itself waiting for the stop.
- * Such a task must do no more work afterwards. This applies to a task that is blocked:
+ * <p>A task may itself be waiting for the stop. The node does not wait for such a task, because
+ * that would be a deadlock. The service therefore counts as stopped while the task is alive, so the
+ * task must do no more work when it wakes up. This applies to a task that is blocked:
  *
  * <ul>
  *   <li>in {@code System.exit},

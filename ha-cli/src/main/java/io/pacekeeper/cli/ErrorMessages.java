@@ -61,8 +61,9 @@ final class ErrorMessages {
   }
 
   /**
-   * Returns the first line of an exception's message. A lone carriage return does not end the line,
-   * because it can only come from a quoted argument, and is printed escaped.
+   * Returns the first line of an exception's message. A carriage return without a line feed does
+   * not end the line. It can only be part of a user's argument that the message quotes, and it is
+   * escaped when the message is printed.
    */
   private static String firstLine(Exception failure) {
     return String.valueOf(failure.getMessage()).split("\r?\n", 2)[0];

@@ -9,17 +9,18 @@ import java.util.List;
 /**
  * The result of one trial. All counts are observed from outside the scheduler under test.
  *
- * <p>A due time counts as served if a run began before the next due time and finished its work. Any
- * other due time is lost, even if a later run catches up. The benchmark recognizes finished work by
- * the committed rows, and by the requests that the HTTP server has answered completely.
+ * <p>A due time counts as lost unless a run began before the next due time and finished its work. A
+ * run that catches up later does not change that. Work counts as finished if its rows are
+ * committed, or if the HTTP server has answered its request completely.
  *
- * <p>A warning is an entry at the level WARN or ERROR, in the log of either instance, whose message
- * or stack trace names the job. {@link Losses#of} says which lost due times a warning covers.
+ * <p>A lost due time may or may not come with a warning; {@link Losses#of} decides that. A warning
+ * is a log entry of either JVM, at the level WARN or ERROR, that names the job in its message or
+ * stack trace.
  *
  * @param halts how many JVMs have ended, for any reason
- * @param overlaps how many runs began before an earlier run of the same job took its last step. The
- *     jobs note their steps in a file. A run that hangs forever takes no more steps, so later runs
- *     do not overlap with it.
+ * @param overlaps how many runs began while an earlier run of the same job was still working, that
+ *     is, before its last recorded step. A run that hangs forever records no more steps, so it
+ *     causes no overlap.
  */
 record Counts(int halts, long overlaps, Losses frequent, Losses hourly) {
   static final String HEADER =

@@ -17,22 +17,24 @@ import java.lang.annotation.Target;
  * these annotations if their intervals or roles differ. See {@link
  * io.pacekeeper.api.ResourceAgent#monitor}.
  *
- * <p>The method must only read, and must share no lock with the stop: if the method hangs, the node
- * {@linkplain io.pacekeeper.api.ResourceAgent stops the resource} while the method is still
- * running.
+ * <p>If the method hangs, the node {@linkplain io.pacekeeper.api.ResourceAgent stops the resource}
+ * while the method is still running. So the method must not change anything, and must not share a
+ * lock with the stop method.
  *
- * <p>A check that hangs restarts or moves the resource, even if {@link #onFail} is {@code IGNORE}
- * or {@code DEMOTE}. There are two exceptions:
+ * <p>After such a hang, the resource is restarted or moved even if {@link #onFail} is {@code
+ * IGNORE} or {@code DEMOTE}, because the next check would hang too. These settings prevent the
+ * restart or move:
  *
  * <ul>
- *   <li>The resource is left alone if it is unmanaged, or if the monitor's {@code onFail} is {@code
- *       BLOCK}.
- *   <li>The resource is blocked if the stop's {@code onFail} is {@code BLOCK} and the node's lease
- *       is not ending.
+ *   <li>If the monitor's {@code onFail} is {@code BLOCK}, or if the cluster may not start and stop
+ *       the resource (as with {@code managed(false)}), the resource is left alone.
+ *   <li>If the stop's {@code onFail} is {@code BLOCK}, the resource is blocked, unless the node's
+ *       lease is ending.
  * </ul>
  *
- * <p>If a deployment adds a monitor to a running resource, its first check comes one interval after
- * the previous check or the start. On a node whose old code lacks the method, every check passes.
+ * <p>A deployment can add a monitor to a resource that is already running. The new monitor first
+ * runs one interval after the resource's last check, or after its start. If the resource runs on a
+ * node whose old code lacks the method, the monitor always passes there.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -11,19 +11,20 @@ import java.lang.annotation.Target;
  * io.pacekeeper.api.Notification}, and may take an {@link io.pacekeeper.api.Activation} before
  * that. See {@link io.pacekeeper.api.ResourceAgent#notified}.
  *
- * <p>Instances are normally notified {@code BEFORE} and {@code AFTER} an operation. Other resources
- * do not wait for an {@code AFTER} notification. If a node crashes, or stops its resources without
- * an order from the cluster, the other instances get only {@code AFTER}, once that node's instance
- * has certainly stopped.
+ * <p>Instances are normally notified {@code BEFORE} and {@code AFTER} an operation. There is no
+ * {@code BEFORE} if the cluster did not order the stop, as when a node crashes. The other instances
+ * then get only {@code AFTER}, once the instance has certainly stopped. Other resources do not wait
+ * for an {@code AFTER} notification.
  *
- * <p>The method may return a {@code CompletionStage}. If that stage is still incomplete at the
- * timeout, the next notification and any promotion wait for it. If the resource has to stop
- * meanwhile, the node calls the stop method at once, and again when the stage has completed. The
- * first call must make the stage complete, or the node halts the JVM.
+ * <p>The method may return a {@code CompletionStage}. The next notification and any promotion wait
+ * until that stage has completed, even after its timeout. If the resource has to stop while the
+ * stage is overdue, the node calls the stop method twice. The first call comes at once, and must
+ * make the stage complete, or the node halts the JVM. The second call follows when the stage has
+ * completed.
  *
- * <p>Notifications have a limit: the instances of all clones that use them, multiplied by the
- * number of nodes, must not exceed 2,500. Clones beyond that limit get no notifications, and a
- * warning is logged.
+ * <p>The number of notified instances is limited. Summed over all clones and multiplied by the
+ * number of nodes, it must not exceed 2,500: ten nodes allow 250 instances. Clones beyond that
+ * limit get no notifications, and a warning is logged.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -23,19 +23,19 @@ import java.lang.annotation.Target;
  *   <li>With a {@link Location} of {@code INFINITY}, shards use only the preferred nodes while any
  *       is available.
  *   <li>With a stickiness of {@code INFINITY}, balancing moves no shard.
- *   <li>A finite positive score or stickiness has no effect, except that it can outweigh a negative
- *       score.
+ *   <li>A finite positive score or stickiness does not attract shards. It can only cancel out a
+ *       negative score for the same node.
  *   <li>A service that starts after the shards waits until each has started or failed to start. It
  *       keeps running while any shard runs.
  *   <li>If the shards start after a clone, a shard restarts when the clone's instance on its node
  *       restarts, or when the clone runs nowhere.
- *   <li>In a group whose members have the same number of shards, shards with the same number run
- *       and move together. If you group services whose numbers of shards differed, give each
- *       service its old number as {@link #from}.
- *   <li>Shards make room for a service that needs their capacity, if they all fit elsewhere or have
- *       a lower priority.
- *   <li>If a service must not share a node with shards, the node with the fewest shards is cleared
- *       for it, provided that those shards all fit elsewhere.
+ *   <li>If the members of a group have the same number of shards, then shard 0 of all members runs
+ *       and moves together, as does shard 1, and so on. If you change a member's number of shards
+ *       to match the others, give its old number as {@link #from}.
+ *   <li>If a service needs capacity that shards are using, those shards give way, provided that
+ *       they all fit on other nodes or have a lower priority than the service.
+ *   <li>If a service must not share a node with shards, it gets the node with the fewest shards,
+ *       provided that those shards can all move to other nodes.
  *   <li>Balancing never pushes a service off its node.
  * </ul>
  *
@@ -43,18 +43,20 @@ import java.lang.annotation.Target;
  * io.pacekeeper.api.Activation#release} each apply to a single shard. No other shard takes over the
  * keys of one that is moving, stopped or failed.
  *
- * <p>If an administrator moves a shard to a node that then has too many, the cluster moves that
- * node's longest-running shard away. After a sticky move, the moved shard stays until {@code pk
- * resource clear}.
+ * <p>If an administrator moves a shard to a node, that node may have more than its share. The
+ * cluster then restores the balance by moving the node's longest-running shard away. If the
+ * administrator's move was sticky, the shard stays on its new node until {@code pk resource clear}.
  *
  * <p>In deployments:
  *
  * <ul>
  *   <li>To change the number of shards, give the old number as {@link #from}. You can leave {@code
  *       from} in the code afterwards.
- *   <li>If a higher application version changes the number, nodes with the old code run no shards,
- *       unless all nodes of the new version are gone or cannot run anything.
- *   <li>An ordinary rollout can turn a numbered clone into the same number of shards.
+ *   <li>If you change the number and also raise the application's version, only nodes with the new
+ *       version run shards. The old nodes run them again only if all new nodes are gone or cannot
+ *       run anything.
+ *   <li>A clone with numbered instances can become the same number of shards in an ordinary rolling
+ *       deployment.
  *   <li>If you remove a service that has checkpoints, the cluster remembers its number of shards
  *       until {@code pk checkpoint reset}.
  * </ul>

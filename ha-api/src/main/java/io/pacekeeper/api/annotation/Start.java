@@ -14,12 +14,15 @@ import java.lang.annotation.Target;
  * the constructor. Its only possible parameter is an {@link io.pacekeeper.api.Activation}. See
  * {@link io.pacekeeper.api.ResourceAgent#start}.
  *
- * <p>If the resource has to stop while it is starting, the node interrupts the method. The method
- * must then return within the rest of its own timeout plus the timeout of the stop. It has less
- * time only if the lease ends, or if the node is closing and its drain timeout ends. A start is not
- * interrupted just to move the resource to a node that it prefers.
+ * <p>If the resource has to stop while it is starting, the node interrupts the method. A mere
+ * preference for another node does not cause such an interrupt.
  *
- * <p>If the interrupted method has returned a {@code CompletionStage}, the node takes these steps:
+ * <p>The interrupted method must return within the rest of its own timeout plus the timeout of the
+ * stop. That time is cut short if the node's lease ends, or if the node is closing and its drain
+ * timeout ends.
+ *
+ * <p>An interrupt cannot reach the work behind a {@code CompletionStage}. So if the method has
+ * returned one, the node takes these steps to end the start:
  *
  * <ul>
  *   <li>It ends the activation at once.

@@ -14,24 +14,31 @@ import java.lang.annotation.Target;
  * Starts this resource after another resource or group has started, and stops this resource before
  * the other stops.
  *
- * <p>If the other resource starts again, for example after a crash, this resource is restarted. As
- * in Pacemaker, the stop of this resource may overlap with the start of the other. This resource is
- * not restarted while it is in maintenance or unmanaged, or when only the promoted role of the
- * other passes to another instance.
- *
- * <p>If the other resource is a clone with a blocked instance, this resource does not wait for that
- * instance, provided that another instance runs or that the ordering is not mandatory.
- *
- * <p>If the other resource is an anonymous clone that runs, but fails to start on one node:
+ * <p>If the other resource starts again, for example after a crash, this resource is restarted too.
+ * As in Pacemaker, this resource may then still be stopping while the other is already starting.
+ * There is no such restart in these cases:
  *
  * <ul>
- *   <li>This resource waits for the retries of that start only if the clone is promotable, or has
- *       {@code ordered}, {@code min} or {@link Notify}.
- *   <li>If the clone has none of these settings and no {@code max}, this resource avoids the failed
- *       node instead. It also avoids a node on which the clone is waiting for another dependent
+ *   <li>This resource is in maintenance, or the cluster may not start and stop it (as with {@code
+ *       managed(false)}).
+ *   <li>The other resource has only changed its primary.
+ * </ul>
+ *
+ * <p>If the other resource is a clone, this resource normally waits for the instances that are
+ * starting. It does not wait for a blocked instance, provided that another instance runs or that
+ * the ordering is not mandatory.
+ *
+ * <p>Suppose that the other resource is an anonymous clone (one whose instances have no numbers)
+ * that runs on node1, but fails to start on node2:
+ *
+ * <ul>
+ *   <li>If the clone is promotable, or has {@code ordered}, {@code min} or {@link Notify}, this
+ *       resource waits while the start on node2 is retried. Otherwise it does not wait.
+ *   <li>If this resource does not wait and the clone has no {@code max}, this resource avoids
+ *       node2. It likewise avoids a node on which the clone is waiting for some other dependent
  *       resource to stop.
- *   <li>A {@link Location} of {@code INFINITY} keeps this resource from avoiding a node for either
- *       reason.
+ *   <li>This resource never avoids a node that it prefers with a {@link Location} of {@code
+ *       INFINITY}.
  * </ul>
  */
 @Documented

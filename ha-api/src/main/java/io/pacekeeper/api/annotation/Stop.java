@@ -13,10 +13,11 @@ import java.lang.annotation.Target;
  * there is nothing to stop. Its only possible parameter is the {@link io.pacekeeper.api.Activation}
  * of the start. See {@link io.pacekeeper.api.ResourceAgent#stop}.
  *
- * <p>The node may call this method twice. That happens if it has interrupted a {@link Start}
- * method, and the {@code CompletionStage} of that start does not complete. The first call is to
- * make the start give up, and the second follows when the stage has completed. So each call must
- * close whatever is open at that moment.
+ * <p>The node may call this method twice for one start. Suppose that a {@link Start} method has
+ * returned a {@code CompletionStage}, and the node has to abort that start. If the stage does not
+ * complete soon, the node calls this method to make the start give up, for example by closing its
+ * client. When the stage has completed, the node calls this method again. So each call must close
+ * whatever is open at that moment.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -258,8 +258,10 @@ public final class CommandFencingDevice implements FencingDevice {
 
     /**
      * Sets the name of the parameter that tells the program which host to switch. Default {@code
-     * port}. Passing {@code ip} or {@code ipaddr} is the same as calling {@link #addressParameter}
-     * with that name. For Redfish, use {@code systems_uri}.
+     * port}. For Redfish, use {@code systems_uri}.
+     *
+     * <p>The names {@code ip} and {@code ipaddr} are taken to mean the address of the host's own
+     * device, as with {@link #addressParameter}.
      */
     public Builder portParameter(String name) {
       portParameter = requireName(name);

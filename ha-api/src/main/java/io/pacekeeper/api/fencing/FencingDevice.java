@@ -43,13 +43,21 @@ public interface FencingDevice {
   }
 
   /**
-   * Switches a host on. The cluster calls this method only if you override it, and only after
-   * {@link #off}, as the second half of a reboot. The call is made even if the reboot has failed or
-   * is no longer needed. If this method fails, the cluster only warns.
+   * Switches a host on again after {@link #off}, to finish a reboot. The cluster never calls this
+   * method unless you override it.
    *
-   * <p>The cluster splits a reboot into {@code off} and {@code on} if the reboot needs several
-   * devices, if the device does not override {@link #reboot}, or if the device {@linkplain
-   * #splitsSlowReboot splits slow reboots}.
+   * <p>The cluster reboots a host with {@code off} and {@code on}, instead of {@link #reboot}, in
+   * these cases:
+   *
+   * <ul>
+   *   <li>The device does not override {@code reboot}.
+   *   <li>Several devices must cut the power at the same time, as with redundant power supplies.
+   *   <li>An earlier {@code reboot} has timed out, and {@link #splitsSlowReboot} returns true.
+   * </ul>
+   *
+   * <p>So that no host is left without power, the cluster calls {@code on} even if {@code off} has
+   * failed, or if the node no longer needs to be fenced. A failure of {@code on} causes a warning,
+   * but does not make the fencing fail.
    *
    * @throws Exception if the host could not be switched on
    */

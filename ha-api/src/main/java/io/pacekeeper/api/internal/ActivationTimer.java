@@ -48,7 +48,10 @@ public final class ActivationTimer implements ServiceTimer {
     waiting.clear();
   }
 
-  /** Accepts tasks again after {@link #close}, because a repeated stop may need the timer. */
+  /**
+   * Accepts tasks again after {@link #close}. The node may call the stop method a second time, and
+   * that call must be able to use the timer too.
+   */
   public synchronized void reopen() {
     closed = false;
   }

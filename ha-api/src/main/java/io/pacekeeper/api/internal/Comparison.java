@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ways in which a rule compares a node's attribute with a value.
  *
- * <p>Rules in the application's code and rules from administrators both use this type, with
- * different defaults. The type is in {@code ha-api} because {@code Rule.matches} needs it, and that
- * module cannot depend on {@code ha-policy}.
+ * <p>This type serves both the rules in the application's code and the rules that administrators
+ * add. It is in {@code ha-api} because {@code Rule.matches} needs it, and {@code ha-api} cannot
+ * depend on {@code ha-policy}. The two kinds of rules have different default comparisons.
  */
 public enum Comparison {
   /** That of a {@link Rule}: as numbers, or else as exact text. 7d is below 30d, but not 7f. */

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Waits for the {@link CompletionStage} that an annotated method has returned. This class never
  * cancels the stage, because cancelling a future does not stop the work behind it.
  *
- * <p>Once the method has returned, it no longer appears in any stack trace. So that the log and the
- * message of a halt can still name the method, this class remembers it for each thread that waits
- * for a stage, and for each exception with which a stage has failed.
+ * <p>Messages about a hang or a failure should name the application's method. But that method has
+ * already returned, so it is in no stack trace. This class therefore records the method's name for
+ * each waiting thread ({@link #awaitedBy}) and for each exception of a stage ({@link #failedWith}).
  *
  * <p>See {@code docs/design/services.md#asynchronous-methods}.
  */
@@ -34,9 +34,9 @@ public final class MethodStage {
       Collections.synchronizedMap(new WeakHashMap<>());
 
   /**
-   * The future that completes when the method's {@code CompletionStage} does. A test cluster
-   * recognizes this type, and so knows that a wait for it depends on real threads and not only on
-   * simulated time.
+   * A future that completes when the method's {@code CompletionStage} does. It has its own type so
+   * that a test cluster can recognize it. The test cluster then waits for it in real time, because
+   * the application's threads do not follow the simulated clock.
    */
   public static final class End extends CompletableFuture<Boolean> {
     private End() {}

@@ -21,11 +21,12 @@ public interface StageHost {
   boolean wasInterrupted();
 
   /**
-   * Ends the activation now, because its start or promotion was interrupted. From now on, {@link
-   * Activation#stopTimeLeft} has a value.
+   * Ends the activation now, because its start or promotion was interrupted. This also starts the
+   * countdown of {@link Activation#stopTimeLeft}.
    *
-   * @return how long to wait for the method's {@code CompletionStage} before calling the stop
-   *     method to make the interrupted method give up
+   * @return how long the caller should wait for the {@code CompletionStage} of the start or
+   *     promotion. If the stage is still incomplete then, the caller calls the stop or demote
+   *     method
    */
   Duration endEarly();
 

@@ -64,9 +64,12 @@ public final class StoredText {
   }
 
   /**
-   * Returns whether a message about a failure should name the failed operation. Returns false if
-   * the service has reported the failure itself. Such a failure is stored as a failed monitor,
-   * which would mislead because the service may have no monitor.
+   * Returns whether a message about a failure should name the operation that failed. Normally it
+   * should.
+   *
+   * <p>The exception is a failure that the service has reported itself. It is stored as a failed
+   * monitor, but the service may not even have a monitor. So a monitor is named only if it has
+   * returned false or timed out.
    */
   public static boolean namesOperation(Operation operation, String reason) {
     return operation != Operation.MONITOR

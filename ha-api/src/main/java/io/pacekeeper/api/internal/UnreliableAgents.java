@@ -36,9 +36,15 @@ public final class UnreliableAgents {
 
   /**
    * Returns why {@code pk} refuses to create a fencing device with this agent, or nothing if it
-   * accepts the agent. {@code pk} accepts two unreliable agents with only a warning. Test scripts
-   * use {@code fence_dummy}, and nobody mistakes it for a real device. A user may choose {@code
-   * fence_aws_vpc_net} on purpose, to cut a host off from the network.
+   * accepts the agent. {@code pk} refuses all unreliable agents except two, for which it only
+   * warns:
+   *
+   * <ul>
+   *   <li>{@code fence_dummy}, because test scripts use it and nobody mistakes it for a real
+   *       device.
+   *   <li>{@code fence_aws_vpc_net}, because a user may really want to cut a host off from the
+   *       network.
+   * </ul>
    */
   public static Optional<String> refusal(String agent) {
     return ONLY_WARNED.contains(agent) ? Optional.empty() : reason(agent);

@@ -81,13 +81,13 @@ public record Warning(
      */
     ROLLOUT,
     /**
-     * No replica of a resource can take over from the primary, because all running replicas have a
-     * negative promotion score.
+     * A resource's primary could not fail over, because the resource has running replicas but all
+     * of them have a negative promotion score. This check ignores replicas on nodes that are in
+     * maintenance or banned from running the primary.
      *
-     * <p>Replicas do not count if their node is in maintenance or banned from the promoted role.
-     * The warning appears only if at least one running replica counts, and the resource is not in
-     * maintenance. After a start or promotion, the warning is delayed by at least 30 seconds plus
-     * two monitor intervals.
+     * <p>Negative scores are normal just after a start or promotion, so the warning is then delayed
+     * by at least 30 seconds plus two monitor intervals. There is no warning while the resource is
+     * in maintenance.
      */
     NO_STANDBY,
     /** The cluster has just started or its DC has just gone, and nothing hinders an election. */

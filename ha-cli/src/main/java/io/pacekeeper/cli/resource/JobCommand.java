@@ -114,8 +114,8 @@ public final class JobCommand extends CommandGroup {
     }
 
     /**
-     * Checks that the resource is a job, unless it is still paused but no longer declared. Such a
-     * resource has no definition that could show whether it was a job.
+     * Checks that the resource is a job. Skips the check for a paused resource that is no longer
+     * declared: it has no definition to check, but the user must still be able to end the pause.
      */
     @Override
     void requireJob(ClusterView view) {

@@ -6,8 +6,9 @@ import io.pacekeeper.store.StoreSettings;
 import java.util.List;
 
 /**
- * Reports a cluster that has only one node, and so cannot fail over. The status does not warn if
- * the other nodes have shut down, because the cluster forgets such nodes.
+ * Reports a cluster that has only one node online, and so cannot fail over. {@code pk status} may
+ * show no warning for such a cluster, because the cluster forgets nodes that have shut down, and so
+ * does not miss them.
  */
 final class FailoverChecks {
   private FailoverChecks() {}

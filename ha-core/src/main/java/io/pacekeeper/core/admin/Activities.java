@@ -185,12 +185,13 @@ public final class Activities {
   }
 
   /**
-   * Returns whether moving {@code resource} to {@code node} needs a replica there that is about to
-   * restart after a failed health check. The move needs the replica if a primary has to move along
-   * with the resource.
+   * Returns whether a move or switchover of {@code resource} to {@code node} should wait for a
+   * replica on that node to restart. That is the case if the command moves a primary, and the
+   * replica that would take over is about to restart after a failed health check.
    *
-   * <p>This case is common while a primary is failing: if the replica's health check needs the
-   * primary, the replica runs only briefly between restarts.
+   * <p>This is common when an administrator replaces a failing primary. The replica's health check
+   * may depend on that primary, so the replica keeps failing and runs only briefly between
+   * restarts.
    */
   static boolean awaitsCopy(ClusterView view, String resource, @Nullable String node) {
     NodeState target = node == null ? null : view.cib().nodes().get(node);

@@ -23,13 +23,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Finds the runs of jobs that may continue in their grace period, although no node reports the job
- * as active. Commands that wait for jobs to stop also wait for these runs: pause, ban, standby,
- * fencing, and the commands that end a node or the cluster.
+ * Finds the runs of jobs that may still be going on although no node reports the job as active.
+ * That is possible because a run may outlive its node's lease by a grace period, which is recorded
+ * in the job's checkpoints.
  *
- * <p>The grace period is recorded in the job's checkpoints. A command removes that record only
- * after it has waited for the whole period on its own clock, because the wall clocks of two hosts
- * may differ.
+ * <p>Commands that wait for jobs to stop, such as pause, ban, standby and fencing, must wait for
+ * these runs too. A command waits for the whole grace period on its own clock, and then removes the
+ * record. It cannot compare timestamps instead, because the clocks of two hosts may differ.
  */
 public final class LingeringRuns {
   private LingeringRuns() {}

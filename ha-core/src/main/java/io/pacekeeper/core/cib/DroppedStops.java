@@ -11,11 +11,12 @@ import java.util.TreeMap;
 /**
  * Finds the requests to pause or disable a resource or group that no application declares any more.
  *
- * <p>Suppose that Ann pauses {@code report}, and then renames it to {@code summary}. Her request to
- * pause {@code report} stays, because that job may be harmful. But if a rollback later brings
- * {@code report} back, nobody would remember why it does not run. So the DC flags the request as
- * {@linkplain Claim#outlived outlived} while {@code report} is gone, and the status warns if {@code
- * report} returns.
+ * <p>Suppose that Ann pauses the job {@code report}, and a deployment then removes that job. The
+ * cluster keeps her request, because the job may do harm if it runs again. If a rollback brings
+ * {@code report} back much later, it is therefore still paused, and probably nobody remembers why.
+ *
+ * <p>So while the job is not declared, the DC sets the flag {@link Claim#outlived} on the request.
+ * When the job returns, that flag makes the status warn of the old pause.
  *
  * <p>See {@code docs/design/deployments.md#a-pause-outlives-its-resource}.
  */
@@ -42,7 +43,11 @@ public final class DroppedStops {
     return dropped;
   }
 
-  /** Returns {@code directives} with every request that {@link #of} finds flagged as outlived. */
+  /**
+   * Returns a copy of {@code directives} (the administrators' requests) in which the flag {@link
+   * Claim#outlived} is set on each request to stop a resource that is no longer declared. The flag
+   * makes the status warn if that resource is declared again.
+   */
   public static DirectivesDocument marked(ConfigDocument config, DirectivesDocument directives) {
     SortedMap<String, List<Claim>> stopped = new TreeMap<>(directives.stopped());
     of(config, directives)

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * An ordering constraint between any two actions, such as {@code demote db then stop address}.
  *
  * <ul>
- *   <li>If the first action is a stop or demotion on a lost node, a following start or promotion
- *       waits until that node is fenced. A following stop or demotion does not wait.
+ *   <li>If the first action is a stop or demotion, its node may be lost. A start or promotion that
+ *       is ordered after it then waits until that node is fenced. A stop or demotion that is
+ *       ordered after it goes ahead without waiting.
  *   <li>{@code start a then stop b} must not be symmetrical, because the moves of {@code a} and
  *       {@code b} would then wait for each other.
  *   <li>If the application no longer declares one of several {@code others}, the constraint still

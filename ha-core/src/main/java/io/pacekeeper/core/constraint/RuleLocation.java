@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scoreAttribute the node attribute whose value replaces {@code score}, or null
  * @param discovery on which nodes the cluster probes the resource, that is, checks whether it
- *     already runs there. Even on a node without probes, the cluster stops an instance that it has
- *     started itself
+ *     already runs there. Turning probes off does not keep the cluster from stopping an instance
+ *     that it has started
  * @param zone the time zone of the rule's dates; stored, so that all nodes agree
  */
 public record RuleLocation(

@@ -48,9 +48,10 @@ public final class StrayAnnotations {
   }
 
   /**
-   * Returns whether an annotation that is used as a meta-annotation is also declared directly on
-   * the class or a supertype. The ineffective meta-annotation is then harmless. It is accepted
-   * because it may belong to a library that the user cannot change.
+   * Returns whether the annotation {@code kind}, which was found on the annotation {@code carrier},
+   * is also declared directly on the service's class or a supertype. If so, it does no harm that
+   * the copy on {@code carrier} is ignored. The user is not asked to remove that copy, because
+   * {@code carrier} may come from a library.
    */
   private static boolean isRepeated(
       Class<? extends Annotation> kind, Class<?> carrier, ClassAnnotations types) {

@@ -19,15 +19,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits the DC's transactions, one at a time. A transaction fails if another DC has been elected,
- * or if another node has meanwhile carried out a failover that this DC had planned in advance (a
- * succession plan).
+ * Commits the DC's transactions, one at a time, together with the pending history entries. It adds
+ * two version checks to each transaction, so that an outdated decision cannot commit:
  *
- * <p>To ensure that, this class adds version checks of {@code dc/term} and {@code elected/<node>}
- * to each transaction. It also adds the pending history entries.
+ * <ul>
+ *   <li>The check of {@code dc/term} fails if another DC has been elected.
+ *   <li>The check of {@code elected/<node>} fails if another node has meanwhile carried out a
+ *       failover that this DC had planned in advance.
+ * </ul>
  *
- * <p>A transaction that got no clear answer might still commit later. To prevent that, the next
- * transaction rewrites {@code dc/term}, so that the earlier version check fails.
+ * <p>If the store gives no clear answer to a transaction, that transaction might still commit
+ * later. So the next transaction rewrites {@code dc/term}, which raises its version. From then on,
+ * the unanswered transaction would fail its version check.
  *
  * <p>See {@code docs/design/lease.md}.
  */

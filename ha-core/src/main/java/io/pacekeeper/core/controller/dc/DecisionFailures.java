@@ -12,9 +12,9 @@ import io.pacekeeper.core.controller.state.Outbox;
  * because the next DC would fail on the same input. Instead, running services keep running, and the
  * node reports the problem: once in the log, and in the status until a decision succeeds.
  *
- * <p>After an exception, the DC orders nothing until the cluster changes. While the scheduler takes
- * too long, the DC still confirms the deaths of nodes. When the decision finally arrives, the DC
- * uses it unless the cluster has changed meanwhile.
+ * <p>After an exception, the DC orders nothing until the cluster changes. If the scheduler is only
+ * slow, the DC waits for it, and meanwhile goes on confirming the deaths of nodes. The DC uses the
+ * late result, unless the cluster has changed during the wait.
  */
 final class DecisionFailures {
   private static final String OWN_CODE = "io.pacekeeper.";

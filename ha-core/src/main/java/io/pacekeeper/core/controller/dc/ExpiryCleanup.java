@@ -21,9 +21,9 @@ import java.util.List;
  *   <li>Removes expired claims (requests such as a pause) and location constraints, which already
  *       have no effect.
  *   <li>Removes a restart request once its resource has stopped, so that the resource starts again.
- *   <li>Flags the claims whose resources are no longer declared ({@link DroppedStops}). The DC puts
- *       new declarations in force only after this cleanup, so a resource cannot be declared again
- *       before its claims are flagged.
+ *   <li>Flags the requests to stop a resource that is no longer declared, so that the status can
+ *       warn if the resource returns ({@link DroppedStops}). The resource cannot return before the
+ *       flag is set, because the DC finishes this cleanup before it puts new declarations in force.
  * </ul>
  *
  * <p>Each write is a compare-and-set, so a concurrent change by an administrator wins.
@@ -45,8 +45,9 @@ final class ExpiryCleanup {
       if (config != null && config.document() instanceof ConfigDocument read) {
         DirectivesDocument marked = DroppedStops.marked(read, left);
         if (!marked.equals(left)) {
-          // Fail if config has changed since it was read. An administrator may just have created
-          // and disabled a resource, which would wrongly look undeclared here.
+          // Commit only if config is unchanged. An administrator may have created and disabled a
+          // resource since config was read. That resource is missing from the old config, so its
+          // request would be flagged by mistake.
           steps.add(new Transaction.Check(DocumentKey.CONFIG, config.version()));
           left = marked;
         }

@@ -9,15 +9,20 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long jobs have waited after a restore of the store. Jobs wait because a run whose
- * record was lost may still be going on. The DC saves the elapsed time in the {@link RestoreMark},
- * so that a restarted JVM does not wait from the beginning. The measurement starts only when this
- * node has read the mark, so it never overstates the wait.
+ * Measures how long jobs have waited since the store was restored from a backup. After a restore,
+ * jobs must wait for a while, because a run whose record was lost may still be going on. This class
+ * counts only from when this node has read the {@link RestoreMark}, so it never overstates the
+ * wait.
  *
- * <p>In a cluster with jobs, the DC saves the time every 30 s until no job can be waiting any more.
- * The mark is part of {@code dc/term}, so each save invalidates the failovers that the DC has
- * planned in advance. Only the DC may save the time, because each of its transactions checks the
- * version of {@code dc/term}, and would fail after another node's write.
+ * <p>While jobs may be waiting, the DC saves the elapsed time in that mark every 30 s, so that a
+ * restarted JVM does not begin the wait anew. The mark is part of {@code dc/term}, which has two
+ * consequences:
+ *
+ * <ul>
+ *   <li>Only the DC may save the time. Each of the DC's transactions checks the version of {@code
+ *       dc/term}, and would fail after a write by another node.
+ *   <li>Each save invalidates the failovers that the DC has planned in advance.
+ * </ul>
  */
 public final class LostRunCount {
   /** Each note voids the succession plans for a moment. */
@@ -55,9 +60,9 @@ public final class LostRunCount {
   }
 
   /**
-   * A restore of the store erases leases under which runs may still be going on. Returns how long
-   * ago, at least, those leases ended, or null if jobs need not wait for such runs. See {@link
-   * io.pacekeeper.api.internal.JobHost#sinceLostLeases}.
+   * Returns a lower bound on the time since the leases that a restore erased from the store have
+   * ended. Jobs use it to wait for runs that began under those leases. Returns null if they need
+   * not wait. See {@link io.pacekeeper.api.internal.JobHost#sinceLostLeases}.
    */
   public @Nullable Duration sinceLostLeases(Moment now) {
     return over == null ? null : over.withJobsWaited(counted(now)).sinceLostLeases(now.wall());

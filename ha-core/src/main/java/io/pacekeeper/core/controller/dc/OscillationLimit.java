@@ -39,10 +39,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a resource from moving endlessly. If a resource is stopped or demoted on the same node
- * {@code move-limit} times within an hour, although nothing failed or changed, the DC keeps it
- * where it is. This can happen when a decision changes the scheduler's next input, for example if a
- * service sets its promotion score whenever it is promoted.
+ * Keeps a resource from moving endlessly. Endless moves can arise when a decision changes the
+ * scheduler's next input, for example if a service lowers its promotion score whenever it is
+ * promoted.
+ *
+ * <p>If a resource is stopped or demoted on the same node {@code move-limit} times within an hour,
+ * although nothing failed or changed, the DC keeps it where it is.
  *
  * <p>Only healthy instances are kept in place. Stopped ones still start, and failed ones are
  * recovered.
@@ -52,9 +54,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>When a node joins or goes, or the configuration changes, all counts are reset.
- *   <li>When a resource fails or calls {@code release()}, the reset covers only the resources that
- *       are tied to it by a constraint, a group or capacity. Retries of a failed start reset
- *       nothing.
+ *   <li>When a resource fails or calls {@code release()}, the counts are reset for that resource
+ *       and for those tied to it by a constraint, a group or capacity. A start that fails again on
+ *       a retry is not a new reason, and resets nothing.
  * </ul>
  *
  * <p>See {@code docs/design/scheduler.md#endless-moves}.
@@ -131,8 +133,9 @@ final class OscillationLimit {
     SchedulerInput input = draft.input();
     Map<String, NodeCircumstances> nodes = new HashMap<>();
     input.nodes().forEach((node, each) -> nodes.put(node, NodeCircumstances.of(each)));
-    // Any change of these circumstances resets the counts. So leave out the record of where each
-    // service was last promoted, or a primary that keeps moving would reset its own count.
+    // Any change of these circumstances resets the counts. The record of where each service was
+    // last promoted is left out, because it changes whenever a primary moves. An endlessly moving
+    // primary would otherwise never reach the limit.
     Circumstances now =
         new Circumstances(
             input.config(),

@@ -13,10 +13,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads all checkpoints, so that the DC can check whether new declarations, such as new shards, fit
- * them. No node watches checkpoints for changes. So the result is cached only until the
- * configuration or the directives (the administrators' requests) change, which includes every reset
- * of checkpoints.
+ * Reads all checkpoints for the DC. Before the DC puts new declarations in force, it checks them
+ * against the stored checkpoints, which may, for example, belong to a different number of shards.
+ *
+ * <p>The DC is not notified when checkpoints change. So this class caches the result for at most
+ * ten minutes, and drops it when the configuration or the administrators' requests change. A reset
+ * of checkpoints always causes such a change.
  *
  * <p>If the read fails, only the new declarations that need the checkpoints are delayed.
  */

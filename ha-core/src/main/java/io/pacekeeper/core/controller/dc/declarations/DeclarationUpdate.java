@@ -40,10 +40,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the declarations of the release in force into the document {@code config}. {@link InForce}
- * chooses that release from the declarations of all nodes. To do so, it needs to know how long each
- * node has been down and how long each resource has been undeclared, so this class tracks those
- * times.
+ * Puts a release in force, by copying its declarations into the document {@code config}. {@link
+ * InForce} chooses the release among those that the nodes declare. For that choice, this class
+ * tracks how long each node has been down, and how long each resource has gone without a node that
+ * declares it.
  *
  * <p>The write also checks the version of each {@code declared/<node>}, so it fails if a node has
  * changed its declarations since they were read.

@@ -26,12 +26,19 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the nodes that cannot run anything, which are called idle. When the DC chooses the release
- * to put in force, it ranks the releases of idle nodes last.
+ * Finds the nodes that cannot run anything, which are called idle. The DC prefers to put in force
+ * the release of a node that is not idle. Otherwise an idle node could keep its release in force
+ * although no node can run that release. If all nodes of an application are idle, idleness does not
+ * affect the choice.
  *
- * <p>A node is idle if it is in standby, lacks a required companion, is unhealthy, is in
- * maintenance with nothing running, or is leaving and only waits for slow stops. If all nodes of an
- * application are idle, their releases are ranked as usual.
+ * <p>A node is idle if it:
+ *
+ * <ul>
+ *   <li>is in standby or unhealthy,
+ *   <li>lacks a required companion,
+ *   <li>is in maintenance with nothing running, or
+ *   <li>is leaving, and only waits for slow stops, such as those of jobs, to finish.
+ * </ul>
  *
  * <p>See {@code docs/design/deployments.md#idle-nodes}.
  */

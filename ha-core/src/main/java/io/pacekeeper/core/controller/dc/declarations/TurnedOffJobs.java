@@ -29,13 +29,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records in a job's checkpoints the periods during which all nodes had the job turned off, so that
- * the job does not catch up the runs of those periods. No node watches checkpoints, so the DC reads
- * a job's checkpoints only when the job's declarations have changed.
+ * Records the periods during which a job was turned off, so that the job does not catch up on their
+ * due times when it is turned on again.
  *
- * <p>A period begins when a node lists the job as turned off, no node declares the job, and the job
- * is not in force. It ends when the job is declared again. The periods are stored in the
- * checkpoints because the job's next save can then drop the periods that it has processed.
+ * <p>A node that has a job turned off lists the job as such, instead of declaring it. A period
+ * begins when some node lists the job in this way, and neither a node nor the release in force
+ * declares it. The period ends when the job is declared again.
+ *
+ * <p>The periods are stored in the job's checkpoints, so that the job can drop the ones it has
+ * processed with its next save. The DC reads those checkpoints only when the job's declarations
+ * have changed.
  */
 public final class TurnedOffJobs {
   private static final long RETRY = Duration.ofSeconds(1).toNanos();

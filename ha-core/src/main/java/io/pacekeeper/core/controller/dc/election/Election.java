@@ -43,10 +43,13 @@ import org.jspecify.annotations.Nullable;
  * transaction that ends the former DC's lease. The node stays DC as long as {@code dc/term} names
  * its incarnation. No node takes over from a DC whose lease can still be renewed.
  *
- * <p>All members are candidates, in the order in which they joined. Any candidate can win, but each
- * one tries a little later than the one before it. The DC and the first two candidates read all
- * documents. The other candidates read only the DC's lease, each time they renew their own, until
- * it is time for their attempt.
+ * <p>All members are candidates, in the order in which they joined. When the DC is lost, each
+ * candidate tries to take over a little later than the one before it, so the first one usually
+ * wins.
+ *
+ * <p>The first two candidates read all documents, as the DC does, so that they are ready to take
+ * over. The others read only the DC's lease, each time they renew their own. They read the
+ * remaining documents only when it is time for their own attempt.
  *
  * <p>See {@code docs/design/lease.md} and {@code docs/design/core.md#leader-election}.
  */
