@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Every refusal and every change is logged.
  *   <li>After five failed logins, further logins from that address must wait for up to a minute.
  *   <li>If a user's role is revoked, that user's open page loses access within 30 s.
- *   <li>If the JVM itself authenticates to ZooKeeper, with a certificate or SASL, the page is
- *       always read-only and answers only local requests.
+ *   <li>If the page connects to ZooKeeper with its own certificate or SASL login, rather than as
+ *       the user, it is always read-only and answers only local requests.
  * </ul>
  */
 public final class ClusterPage implements AutoCloseable {

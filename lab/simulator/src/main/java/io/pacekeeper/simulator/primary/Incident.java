@@ -71,8 +71,8 @@ final class Incident {
         awaitTakeover(Set.of(first()));
       }
       case ALL_FOR_20_SECONDS -> {
-        // A short fault on all nodes should not change the primary. But the fault restarts the
-        // primary, and a replica with more entries then rightly takes over. So check for one.
+        // A short fault on all nodes should not change the primary. The exception is a replica with
+        // more entries, which rightly takes over when the fault makes the primary restart.
         boolean isBest =
             replicas().stream().allMatch(node -> database.entries(node) <= leastOfPrimaries());
         shareACause(20);
