@@ -85,7 +85,6 @@ public final class Job {
    *
    * <p>After repeated failures, a job {@linkplain #retries moves to another node}. A job that runs
    * only on request moves only if it has a retry pending.
-   * @manual} job moves only if it has a retry pending.
    */
   public static Job cron(String id, String expression, ZoneId zone, Body body) {
     return new Job(
