@@ -26,9 +26,8 @@ import org.jspecify.annotations.Nullable;
  * Decides where resources should run, and which actions are needed to get them there. It follows
  * the rules of the cluster manager Pacemaker. The only inputs are the cluster's state and the time.
  *
- * <p>The results match those of Pacemaker 3.0.3's simulator, {@code crm_simulate}, except in the
- * following known cases. They are described in Pacemaker's terms, and matter only if you compare
- * the two.
+ * <p>The results differ from those of Pacemaker 3.0.3's simulator, {@code crm_simulate}, in the
+ * following known cases. The list uses Pacemaker's terms.
  *
  * <ul>
  *   <li>If no member of a promotable group can be promoted, Pacemaker probes the group as if it
