@@ -41,8 +41,9 @@ public record CheckpointsDocument(
 
   /**
    * The most checkpoint documents that a cluster may have. ZooKeeper can list this many in one
-   * reply, even with the longest names. Each node checks the limit by itself for batches of up to
-   * 500 documents, so nodes that do so at the same time can each exceed it by 500.
+   * reply, even with the longest names. The limit is not exact: a node counts the documents, and
+   * then creates a batch of up to 500. If several nodes do so at the same time, each can add 500
+   * too many.
    */
   public static final int MAX_DOCUMENTS = 5_000;
 

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * @param reason why; may be empty
  * @param since when the claim was made, by the owner's wall clock
  * @param until when the claim expires, or null for never
- * @param outlived for a claim that stops a resource, whether the claim has outlived that resource:
- *     at some time since the owner last made the claim, the resource was no longer declared
+ * @param outlived true if the claim stops a resource, and that resource was removed from the
+ *     declarations after the owner last made the claim. If the resource is declared again, the
+ *     status warns that this old claim keeps it stopped
  */
 public record Claim(
     String owner, String reason, Instant since, @Nullable Instant until, boolean outlived) {

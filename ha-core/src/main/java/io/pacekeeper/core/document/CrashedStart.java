@@ -193,11 +193,11 @@ public record CrashedStart(
    * does not make every attempt on the same broken node. The service still starts on such a node if
    * no other is left.
    *
-   * <p>After repeated crashes, the next start is delayed. The avoidance ends five minutes after the
-   * first such delay, and a day after each later one.
+   * <p>The avoidance begins with the first crash that delays the next start. It lasts for that
+   * delay plus five minutes. After each further crash, it lasts for the delay plus a day.
    *
-   * @return null if the avoidance is over or has not begun, or if the service had reported no
-   *     failure before the last JVM died
+   * @return null if the service need not avoid any node now. That is always so if the service had
+   *     reported no failure before the last JVM died, because it is then only a suspect
    */
   public @Nullable Instant avoidedUntil(Instant now) {
     Duration time = delay().plus(AVOIDANCE.after(deaths - cause.heldFrom));

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param resource the promotable service, or the first member of its group
  * @param token the fencing token of the promotion
- * @param awaitedFrom when the wait for this node began, as the first fencing token after all
- *     instances were down; 0 if there is no wait
- * @param awaitedUntil when the wait ends; null until some node is able to start an instance
+ * @param awaitedFrom the DC's next fencing token at the time when the wait for this node began, so
+ *     an instance with a smaller token was started before the wait; 0 if there is no wait
+ * @param awaitedUntil when the wait ends; null if there is no wait, or if its time is not running
+ *     yet because no node can start an instance
  */
 public record LastPrimary(
     String resource, String node, long token, long awaitedFrom, @Nullable Instant awaitedUntil) {

@@ -5,16 +5,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long other nodes have already waited for a lease to expire since its last renewal. The age is
- * stored so that a waiting node can continue the wait after its JVM restarts. It is a duration and
- * not a time, so it needs no common clock, and is a valid lower bound for every later reader.
+ * A stored note of how long a lost node's lease has gone without a renewal. If peers may be
+ * extending that lease, other nodes have to wait a long time for it to expire. With this note, a
+ * waiting node whose JVM restarts can continue the wait instead of starting over.
  *
- * <p>The age is not stored in the lease itself, because writing the lease would take it from a
- * holder that could still renew it.
+ * <p>The note holds a duration and not a point in time, so the nodes need no common clock. It is
+ * stored in the lost node's {@link FencingDocument}. It cannot be in the lease, because the holder
+ * loses its lease as soon as another node writes it.
  *
- * <p>Once the renewals have stopped, the age is stored every half lease length. So a restart loses
- * up to half a lease of waiting, plus the time for which the JVM was down. A JVM that runs for less
- * than one lease length adds nothing to the age.
+ * <p>A waiting JVM first watches the lease for about one lease length, and then updates the note
+ * about twice per lease length. After a restart, the time since the last update has to be waited
+ * again.
  *
  * @param incarnation the holder of the lease
  * @param written the store's transaction that last wrote the lease

@@ -5,11 +5,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a warning, split into cause and remedy. The code that finds a problem knows both, and
- * passes them on to the status.
+ * The text of a warning, with its cause and its remedy as separate fields, so that the status can
+ * show them separately.
  *
- * <p>A warning that a node writes to the store is not split, because other versions of Pacekeeper
- * write such warnings too. It is one sentence, whose remedy follows the last colon.
+ * <p>The store holds a warning only as one sentence, because other versions of Pacekeeper write
+ * warnings in that form too. {@link #stored} splits such a sentence at its last colon.
  *
  * @param text the whole sentence, for lists and logs
  * @param remedy null only for a stored sentence without a remedy

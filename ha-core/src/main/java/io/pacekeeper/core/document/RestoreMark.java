@@ -11,11 +11,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records that the store has lost data, because it was restored from a backup or has dropped
- * committed writes. Nodes may still be running on leases that the store has lost, and jobs may have
- * run without a record. So the election of a DC waits first, and then jobs wait for such runs.
+ * committed writes. The mark causes two waits. First, the election of a DC waits until the lost
+ * leases have expired, because nodes may still be running on them. Then jobs wait until any run
+ * that the store has forgotten must have ended.
  *
- * <p>The mark is part of {@code dc/term}, and each election copies it into the next term. Jobs read
- * the mark, because a restore cannot rewrite thousands of job histories in one transaction.
+ * <p>The mark is part of {@code dc/term}, and each election copies it into the next term. Jobs look
+ * for it there, because a restore cannot mark thousands of job histories in one transaction.
  *
  * @param at when the loss was recorded. Jobs that were due until then may have run without a record
  * @param term the term that was written with the mark. No DC has that term
@@ -23,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  *     known that no node runs on such a lease
  * @param timeline set if the application's tables were restored together with the store; null if
  *     the store may have been restored alone
- * @param afterLoss whether jobs must wait for runs from before the loss even if {@code hold} is
- *     zero
+ * @param afterLoss true if jobs must do their wait even though {@code hold} is zero. Normally a
+ *     zero {@code hold} means that they need not wait either
  * @param waited how much of {@code hold} had passed when the mark was last stored
  * @param jobsWaited how long jobs had waited after the end of {@code hold} when the mark was last
  *     stored
- * @param waitsEndedAt when an administrator ended both waits, or null. Without this time, a job
- *     with {@code catchUp = 0} would skip the run that has waited, as being too late
+ * @param waitsEndedAt when an administrator ended both waits, or null. Jobs use this time so that a
+ *     run which was held up by the waits is not skipped as too late, even with {@code catchUp = 0}
  * @param wipedAt when a node found that the store had lost the whole cluster; null if the loss was
  *     only partial, or if an administrator has raised the fencing tokens since
  */
@@ -113,9 +114,9 @@ public record RestoreMark(
 
   /**
    * Returns a term that is higher than {@code known}, and higher than any term that the store may
-   * have lost. Normally this is the number of seconds since 2020, which grows faster than elections
-   * raise the term. So even a second restore of the same backup gets a higher term than the first.
-   * If {@code known} is already far above that number, the result is {@code known} plus a million.
+   * have lost. The lost terms are unknown, so the result is normally the number of seconds since
+   * 2020, which grows faster than elections raise the term. If {@code known} is already far above
+   * that number, the clock is of no use, and the result is {@code known} plus a million.
    */
   public static long termAbove(long known, Instant now) {
     long floor = Duration.between(FIRST_SECOND, now).toSeconds();
@@ -154,9 +155,9 @@ public record RestoreMark(
 
   /**
    * Returns a mark for the same loss with all waits ended, as by {@code pk token raise
-   * --confirm-stopped}. The new mark's {@code at} is {@link #lastDueTime} and not {@code now}. Jobs
-   * withhold the runs that were due until {@code at}, so {@code now} would block the very run that
-   * the command should allow.
+   * --confirm-stopped}. Jobs withhold the runs that were due until a mark's {@code at}. So the new
+   * {@code at} is this mark's {@link #lastDueTime}, and not {@code now}. That lets a job carry out
+   * a run that became due during the waits.
    */
   public RestoreMark withoutWaits(long newTerm, Instant now) {
     return new RestoreMark(

@@ -8,12 +8,16 @@ import java.time.Duration;
  * node that calls the device stores this mark before the call, and removes it afterwards. While the
  * mark exists, the node being fenced does not join, and no other node calls a device for it. For
  * example, if node3 restarts while a slow power switch is still working, node3 waits instead of
- * starting services on a host that is about to lose power. The mark stays even if the node is
- * confirmed dead or the request to fence it is withdrawn, because the device may still be working.
+ * starting services on a host that is about to lose power.
  *
- * <p>If the calling node is lost, the other nodes wait for the duration {@code lasts}. The DC then
- * repeats the call, unless the node being fenced is confirmed dead or has returned. A caller of
- * version 0.7.0 or older stores no mark, so a node can join during its call.
+ * <p>The mark stays even if the node is confirmed dead or the request to fence it is withdrawn,
+ * because the device may still be working.
+ *
+ * <p>If the calling node is lost, it cannot remove the mark, so the other nodes wait for the
+ * duration {@code lasts}. The DC then repeats the call, unless the node being fenced is confirmed
+ * dead or has returned.
+ *
+ * <p>A caller of version 0.7.0 or older stores no mark, so a node can join during its call.
  *
  * <p>See {@code docs/design/fencing.md}.
  *

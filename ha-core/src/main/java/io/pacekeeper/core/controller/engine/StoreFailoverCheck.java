@@ -19,20 +19,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks, after a PostgreSQL replica was promoted, whether any node can have acted on a commit that
- * the replica lacks. If so, the cluster marks the store as having lost confirmed writes, and waits
- * for all leases to expire.
+ * Decides whether the cluster can simply continue after a PostgreSQL replica was promoted. The
+ * replica may lack the last commits, which is harmless if no node has acted on them.
  *
- * <p>The check passes if every holder of a lease confirms that it has kept its lease and has seen
- * no such commit. A holder confirms that by rewriting its lease unchanged. The check compares
- * commit numbers, because some managed databases hide the positions in the write-ahead log.
+ * <p>The check passes when every holder of a lease has confirmed that it has kept its lease and has
+ * seen no lost commit. A holder confirms that by rewriting its lease unchanged. Lost commits are
+ * recognized by their numbers, because some managed databases hide the positions in the write-ahead
+ * log.
  *
- * <p>Nodes do not renew their leases during the check. So if the check fails, its duration counts
- * towards the wait. Each node measures that duration on its own clock, from when it reached the new
- * primary, because a jump of the server's clock could shorten the wait.
+ * <p>If the check fails, the cluster treats the promotion like a restore from a backup, and waits
+ * for all leases to expire. No lease is extended during the check, so the check's duration counts
+ * towards that wait. Each node measures the duration on its own clock, because the server's clock
+ * might jump.
  *
- * <p>The check has two limits. It can pass although an administrator's command was lost, if no node
- * has seen that command. And it may fail if the lost commit was the join of a JVM.
+ * <p>The check can miss the loss of an administrator's command that no node has seen. It can also
+ * fail when the only lost commit was the join of a JVM.
  *
  * <p>See {@code docs/design/restores.md#a-failover-of-postgresql}.
  */

@@ -74,9 +74,9 @@ public final class LeaseKeeper {
   private @Nullable Long knownUntilNanos;
 
   /**
-   * Whether the JVM is spared the halt at the end of the lease if it has only idle jobs, which are
-   * between two runs. False if an expired lease is not enough for the cluster to start those jobs
-   * elsewhere, so that it waits for this JVM to die.
+   * Whether the JVM may keep running after its lease has ended if all its active resources are jobs
+   * that are between two runs. Normally true. False if the fencing settings demand a confirmed
+   * death before those jobs start elsewhere: the JVM must then halt, so that the jobs can move.
    */
   private boolean sparesIdleJobs = true;
 
@@ -393,9 +393,9 @@ public final class LeaseKeeper {
    *     lease ends, counting any extension by its peers
    */
   public void arm(boolean hasTime) {
-    // Update sparesIdleJobs only while there is time to stop the jobs. Otherwise a changed fencing
-    // setting could give the watchdog a deadline that has already passed, and the watchdog would
-    // halt a JVM that has only idle jobs.
+    // Follow a change of the fencing settings only while there is time to stop the jobs. If
+    // sparesIdleJobs became false later, the deadline for stopping idle jobs could already be over,
+    // and the watchdog would halt the JVM at once.
     if (hasTime && lifecycle.takesPart()) {
       sparesIdleJobs = documents.isLeaseEnough();
     }

@@ -36,14 +36,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaves the cluster. The node asks the DC to move its resources away, and stops a resource itself
- * if the cluster will not move it, or has not moved it by the drain timeout. When every operation
- * has returned, one transaction releases the lease, deletes the member document and writes the last
- * report. That report names the resources of external agents that keep running.
+ * Leaves the cluster. The node asks the DC to move its resources away. It stops a resource itself
+ * if the DC will not move it, or has not moved it by the drain timeout. When every operation has
+ * returned, one transaction releases the lease, deletes the member document and writes the last
+ * report. If resources of external agents are left running, that report names them.
  *
- * <p>If a resource cannot be stopped, the node halts the JVM. A resource whose callback has called
- * {@code System.exit} cannot be stopped either, so the node keeps its lease until the JVM has
- * ended.
+ * <p>If a stop fails, the node halts the JVM. If a resource's callback has called
+ * {@code System.exit}, that callback never returns, so the resource cannot be stopped. The node
+ * then keeps its lease and waits for the JVM to exit.
  *
  * <p>A node leaves when its application or an administrator asks for that. In the second case the
  * JVM keeps running, and waits until it may join again.

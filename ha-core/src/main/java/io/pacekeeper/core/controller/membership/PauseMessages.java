@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PauseMessages {
   /**
-   * Pauses up to this length cause no warning. A pause normally causes a warning if it exceeds the
-   * interval between two renewals of the lease. With a short lease, even ordinary garbage
-   * collections would do that.
+   * A pause causes a warning only if it is longer than both this time and the interval between two
+   * renewals of the lease. Without this minimum, a short lease would make ordinary garbage
+   * collections cause warnings.
    */
   private static final long HARMLESS_NANOS = Duration.ofSeconds(1).toNanos();
 

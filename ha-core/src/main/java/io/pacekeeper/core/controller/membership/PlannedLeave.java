@@ -14,15 +14,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Speeds up a node's shutdown with its succession plan, the failover that the DC has decided in
- * advance. The node stops all its resources at once, and commits the plan's orders in the
- * transaction that releases its lease. So no other node starts a resource while this node may still
- * run it.
+ * Speeds up a node's shutdown by using its succession plan, the failover that the DC has decided in
+ * advance for this node. The node first stops all its resources at once. Then one transaction
+ * releases its lease and writes the plan's orders, which start the resources on other nodes.
  *
- * <p>The node writes no report meanwhile, because a report would invalidate the plan. If a stop
- * fails, or takes so long that a report is due, the node gives up the plan, and the DC moves the
- * resources as usual. The DC marks the plans that can be used for a shutdown with {@code
- * PlanDocument.forLeave}.
+ * <p>The node writes no report during the stops, because a report would invalidate the plan. If a
+ * stop fails, or takes so long that a report is due, the node gives up the plan, and the DC moves
+ * the resources as usual. Only a plan that the DC has marked with {@code PlanDocument.forLeave} can
+ * be used for a shutdown.
  *
  * <p>See {@code docs/design/plans.md}.
  */

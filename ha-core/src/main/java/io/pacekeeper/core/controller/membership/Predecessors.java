@@ -26,13 +26,13 @@ import org.jspecify.annotations.Nullable;
  * expire.
  *
  * <p>The node's runtime checks which processes have ended, and this class writes the same
- * confirmation as a companion would. This also works for a JVM that had another node name, as long
- * as the cluster remembers that node. The death is also confirmed if the lease is already revoked,
- * because a job's grace period can last much longer than the lease.
+ * confirmation as a companion would. The earlier JVM may have had another node name, as long as the
+ * cluster still knows that node. A death is confirmed even if the JVM's lease is already revoked,
+ * because a job may still be waiting for its grace period to end.
  *
- * <p>A node that ran external agents is skipped until its lease is revoked. Its companion may be
- * alive and about to stop the agents' resources, and confirming the death earlier would make the
- * cluster fence the host.
+ * <p>If the earlier JVM ran external agents, its death is confirmed only after its lease was
+ * revoked. Until then, its companion may still be stopping the agents' resources. An earlier
+ * confirmation would make the cluster fence the host to get rid of those resources.
  *
  * <p>See {@code docs/design/companion.md#when-the-companion-dies-too}.
  */

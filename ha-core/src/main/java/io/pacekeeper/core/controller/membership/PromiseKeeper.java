@@ -34,17 +34,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets this node's services keep running while the store is down. The node asks some of its peers,
- * its witnesses, for promises. A witness promises not to start this node's services elsewhere for
- * one lease length. This class also gives such promises to other nodes.
+ * Lets this node's services keep running while the store is down. The node regularly asks some of
+ * its peers, called its witnesses, to promise that they will not start its services elsewhere for
+ * one lease length. When all witnesses have answered a round of requests, the node's lease is
+ * extended. This class also gives such promises to other nodes. A node asks and answers only while
+ * its own lease, with any extension, is valid.
  *
- * <p>This class only sends messages. {@link LeaseKeeper} stores the list of witnesses with each
- * renewal. A round of promises counts only when all witnesses have answered, and a node asks or
- * answers only while it may run services itself.
+ * <p>This class only sends messages. {@link LeaseKeeper} stores the list of witnesses in the lease
+ * with each renewal.
  *
- * <p>If a node shuts down together with all its witnesses, it removes them from its list. These
- * JVMs may be killed together, and their next JVMs would otherwise have to assume that the old ones
- * still run on each other's promises. Without the list, they wait for at most two lease lengths.
+ * <p>If a node and all its witnesses are shutting down, the node empties that list, because their
+ * JVMs may be killed together. With the list, the next JVMs would have to assume that the old ones
+ * still extend each other's leases. Without it, they wait for at most two lease lengths.
  *
  * <p>See {@code docs/design/peers.md}.
  */

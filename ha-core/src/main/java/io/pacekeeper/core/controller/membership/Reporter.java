@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the documents of this node: its report, its member document, and its declarations.
  *
- * <p>Reports are batched. When all orders are done, the report is written at once. Until then, the
- * node delays the report by 50 ms to 1 s, so that more operations can finish. The delay grows with
- * the number of unfinished operations, and with each report. So a node writes one or two reports,
- * however many resources start or stop.
+ * <p>Reports are batched, so that even many starts and stops normally need only one or two. When
+ * all orders are done, the report is written at once. While operations are unfinished, the report
+ * is delayed by 50 ms to 1 s. The delay grows with the number of those operations, and with each
+ * report that is written.
  *
  * <p>Each report names the last orders that the node has seen. The DC needs that to interpret a
  * resource that is missing from the report: the resource is stopped only if the node has seen all

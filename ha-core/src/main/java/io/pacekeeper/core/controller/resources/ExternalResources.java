@@ -47,19 +47,19 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages this node's resources that external agents run. These resources outlive the JVM, so the
- * node probes each one (checks whether it already runs here) before the cluster may start it
- * anywhere, and takes over a running one. If a resource's parameters change, the node has it
- * reloaded or restarted.
+ * Manages this node's resources that external agents run. Such a resource outlives the JVM, so it
+ * may already be running when the node joins. The node therefore probes each one (asks its agent
+ * whether it runs here) before the cluster may start it anywhere, and takes it over if it runs. If
+ * a resource's parameters change, the node has it reloaded or restarted.
  *
  * <p>If a probe fails, the report keeps saying that the resource is not probed. The resource is
  * then blocked, but the node is not halted or fenced. The node repeats the probe every 10 s until
  * it gets an answer, and at once after an update or a cleanup of the resource.
  *
- * <p>If a probe fails with a generic error, the node tries one stop, because a stale pid file would
- * otherwise block the resource forever. The node tries no stop if the agent rejects its parameters
- * or lacks a permission, because a successful stop by such an agent would not prove that the
- * resource has stopped.
+ * <p>A probe that fails with a generic error may only have found a stale pid file, which would
+ * block the resource forever. So in that case the node also tries to stop the resource, once. It
+ * does not try that if the agent rejects its parameters or lacks a permission, because such an
+ * agent could report a successful stop while the resource still runs.
  */
 public final class ExternalResources {
   private static final Duration PROBE_AGAIN = Duration.ofSeconds(10);

@@ -30,11 +30,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the checkpoints of jobs that no node declares any more. A node that reaches the limit on
- * checkpoint documents deletes those of the jobs that have been undeclared for a day.
+ * Deletes the checkpoints of jobs that no node declares any more. This happens only when a node
+ * finds that the cluster has reached its limit of checkpoint documents, and only to jobs that have
+ * been undeclared for a day.
  *
  * <p>The DC records in a job's checkpoints since when the job has been undeclared. The time of the
- * last save would not show that, because a job may run only monthly. Each write is a
+ * last save would be no substitute, because a declared job may run only monthly. Each write is a
  * compare-and-set, so it fails if the job has started again.
  */
 final class FormerJobs {

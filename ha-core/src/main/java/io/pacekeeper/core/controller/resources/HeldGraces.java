@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
  * <p>A node whose lease was revoked interrupts its runs before it joins again, because its new
  * incarnation inherits no grace period.
  *
- * <p>A node that shuts down shortens the grace period to about the job's stop timeout. It keeps
- * that much so that an outage of the store cannot cut the stop short. It gives up the rest because
- * Kubernetes may kill the JVM without a companion reporting the death, and the job's next node
- * would then wait for the whole period.
+ * <p>When the node shuts down, it shortens each grace period. Kubernetes may kill the JVM together
+ * with its companion, so that nobody reports the death, and the job's next node would have to wait
+ * for the whole period. The shortened period is about the job's stop timeout, so the stop can
+ * finish even if the store goes down.
  *
  * <p>See {@code docs/design/grace.md}.
  */
@@ -108,10 +108,11 @@ public final class HeldGraces {
   }
 
   /**
-   * Shortens the grace period to the job's stop timeout plus 10 s, because the node shuts down. If
-   * this JVM is then killed, the job starts elsewhere after about 100 s by default. If a run
-   * outlasts the shortened period, the JVM halts even before {@code drainTimeout} is over. The
-   * period stays as it is if the node cannot reach the store.
+   * Records that the node is shutting down, which shortens the job's grace period to its stop
+   * timeout plus 10 s. If this JVM is then killed, the job starts elsewhere after about 100 s by
+   * default. If the lease ends and a run outlasts the shortened period, the JVM halts without
+   * waiting for {@code drainTimeout}. The shorter period has to be stored, so a node that cannot
+   * reach the store keeps the old one.
    */
   void leaves(LocalResource job) {
     Held one = held.get(job);

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  * it is both colocated with that service and ordered after it, which is true of every job that is
  * declared in the service's class.
  *
- * <p>The node checks this itself, because the DC's orders arrive only some time after a failure.
- * Also, if a job needs a sharded service, the DC does not stop or delay the job when a single shard
- * restarts.
+ * <p>The node cannot leave this to the DC, for two reasons. The DC's orders arrive only some time
+ * after a service has failed. And the DC does not stop or delay a job when a single shard of a
+ * needed service restarts.
  */
 record JobNeeds(LocalResourceTable table, ConstraintGraph graph) {
   /**

@@ -18,14 +18,22 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The resources of external agents that keep running when this node leaves or its lease ends: those
- * in maintenance or unmanaged, and their prerequisites. Leaving them running is safe, because the
- * cluster never assumes that an agent's resource stops with the lease. The prerequisites stay too,
- * or the node would unmount a volume under a running database.
+ * The resources that this node leaves running when it leaves the cluster or loses its lease.
+ * Normally the node stops everything then. The exceptions are these resources of external agents:
  *
- * <p>Once the lease has run out, the set no longer changes. Otherwise, if a maintenance ended then,
- * its resources would have to stop by a deadline that has already passed, and the node would halt
- * its JVM.
+ * <ul>
+ *   <li>Those that the cluster must not start or stop, because they are in maintenance or have
+ *       {@code is-managed=false}.
+ *   <li>Those that such a resource depends on. Otherwise the node might unmount a volume under a
+ *       running database.
+ * </ul>
+ *
+ * <p>This cannot cause a split brain, because the end of a lease alone never lets the cluster start
+ * an agent's resource elsewhere.
+ *
+ * <p>The set is frozen once the lease has run out. If a resource dropped out of the set later, for
+ * example because its maintenance ended, the deadline for its stop would already be over, and the
+ * node would halt its JVM.
  *
  * <p>See {@code docs/design/agents.md#maintenance}.
  */

@@ -39,15 +39,16 @@ import org.jspecify.annotations.Nullable;
  * The state that this node keeps for its active jobs, in addition to the state of any service:
  * permits to run, warnings, and stops that wait for a run.
  *
- * <p>Concurrent runs are limited for the node and for each connection pool, so that a full pool
- * does not delay the jobs of other pools. A job's warnings, such as that it is overdue, are
- * reported by its own node, because only that node knows the job's timeout, and no node watches the
- * checkpoints.
+ * <p>A run needs a permit. Permits are limited for the whole node, and also for each connection
+ * pool, so that the jobs of one full pool do not delay the jobs of other pools.
  *
- * <p>The stop of a job may wait a long time for a run to end. The node's report says so, and the DC
- * then does not consider the node stuck, as long as the node still reads new orders. A standalone
- * node, which has no cluster, waits even beyond its {@code drainTimeout}. That is safe, because the
- * node holds a lock on its folder, which keeps another JVM from starting the job.
+ * <p>Warnings, such as that a job is overdue, come from the job's own node. The other nodes do not
+ * know the job's timeout, and do not watch its checkpoints.
+ *
+ * <p>The stop of a job may wait a long time for a run to end. The node reports this wait, so that
+ * the DC does not take the node for stuck as long as it still reads new orders. A standalone node,
+ * which has no cluster, waits for the run even beyond its {@code drainTimeout}. Its lock on its
+ * folder keeps another JVM from starting the job meanwhile.
  *
  * <p>See {@code docs/design/jobs.md#failures-crashes-and-stops}.
  */

@@ -244,9 +244,10 @@ public final class LocalResources {
    * shortest grace period among the active resources that must not run twice, or MAX_VALUE if there
    * is no such resource.
    *
-   * @param sparesIdleJobs whether a job that is between runs gets an endless grace period. Such a
-   *     job still counts as active, so that the JVM is halted if the node itself fails, and a
-   *     supervisor can restart the JVM
+   * @param sparesIdleJobs whether a job that is between runs gets the practically endless grace
+   *     period {@link HeldGrace#ENDLESS}. That is less than MAX_VALUE, so the job still keeps the
+   *     watchdog armed. If the node itself fails, the JVM is then halted, and a supervisor can
+   *     restart it
    */
   public long shortestGraceNanos(
       Function<String, ResourceDefinition> definitions, boolean sparesIdleJobs) {

@@ -28,9 +28,9 @@ final class FormerLeases {
   private static final int MAX_STEPS = 500;
 
   /**
-   * How long the DC waits before it deletes a lease that it has seen end. The DC receives documents
-   * one by one, so the node's last report may arrive later than the end of its lease. If the lease
-   * were already deleted, that report would look like a crash.
+   * How long the DC waits between seeing a lease end and deleting it. The node's last report may
+   * reach the DC after the end of the lease does. If the DC read that report and found no lease, it
+   * would conclude that the node had crashed.
    */
   private static final long SETTLING = Duration.ofSeconds(10).toNanos();
 

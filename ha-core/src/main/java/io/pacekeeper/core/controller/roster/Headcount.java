@@ -17,27 +17,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which new node replaces which departed node of the same application, one for one. For
- * example, when a pod returns under a new name, the cluster can forget the old name.
+ * Decides which new node replaces which departed node of the same application. A new node replaces
+ * at most one. For example, when a pod returns under a new name, the cluster can forget the old
+ * name.
  *
- * <p>The time at which the new node first joined decides whether it is a replacement:
+ * <p>Normally a replacement must have first joined after the old node was gone, because a node that
+ * joined earlier has only made the cluster larger. But a rollout may start the new node first. So
+ * if the old node left cleanly, its replacement may have joined up to five minutes earlier. In a
+ * blue-green deployment, recognized by a new node that has some but not all of the old node's
+ * services, it may have joined up to a day earlier.
  *
- * <ul>
- *   <li>If the old node crashed, the new node must have joined after the crash. An earlier join has
- *       only added a node. The time of the crash is unknown, so the last renewal of the lease is
- *       used, or the first missed renewal if both nodes were started together.
- *   <li>If the old node left cleanly, the new node may also have joined up to five minutes earlier,
- *       as in a rollout that starts each new node first.
- *   <li>These five minutes grow to a day if the new node has some but not all of the old node's
- *       services, as in a blue-green deployment.
- * </ul>
+ * <p>Nodes that share a service count as the same application, because the application may have
+ * been renamed.
  *
- * <p>Two nodes count as started together if they joined within a minute, and no third node left in
- * between. One of them is then never an early replacement for the other.
- *
- * <p>Two applications that share a service count as one, because the application may have been
- * renamed. A one-off command that joins briefly looks like a replaced node, so such commands must
- * set {@code pacekeeper.enabled=false}.
+ * <p>A one-off command that joins briefly would be mistaken for a node that was replaced. So such
+ * commands must set {@code pacekeeper.enabled=false}.
  *
  * <p>See {@code docs/design/deployments.md#forgetting-nodes}.
  */
@@ -136,6 +130,9 @@ final class Headcount {
     }
     // A node that came before a crash has made the application larger. Only a rollout sends the
     // replacement ahead, and it ends nodes in order.
+    // The exact time of a crash is unknown, so the last renewal of the lease is used instead. If
+    // the two nodes were started together (see startedApart), "other" counts only if it joined
+    // when "node" was certainly gone.
     return other.cameAfterTheLastWriteOf(node)
         || cameAfter(other, ends.apply(node))
         || (startedApart(other, node)
@@ -149,22 +146,10 @@ final class Headcount {
    * Returns whether a departed node was replaced in a rollout of another release. Only then may the
    * cluster drop the services that no other node declares.
    *
-   * <p>The old node must have left cleanly, and its replacement must have joined no later than 5
-   * minutes after that. The application's running nodes must also show one of three signs of a
-   * rollout:
-   *
-   * <ul>
-   *   <li>Each is newer than the old node, shares a service with it, and has replaced a node with
-   *       the old node's services. If only one node runs, it must have joined no earlier than 15
-   *       minutes before the old node left.
-   *   <li>Each has a different application version than the old node.
-   *   <li>Each is newer than the old node, and joined no earlier than 15 minutes before the old
-   *       node left.
-   * </ul>
-   *
-   * <p>The last two signs count only if the replacement joined no earlier than 5 minutes before the
-   * old node left. A canary, which is an additional node with a different version, needs no
-   * replacement.
+   * <p>The departed node must have left cleanly, its replacement must have joined at most five
+   * minutes later, and the application's running nodes must show one of the three signs of a
+   * rollout that are marked below. A canary, which is an additional node with a different version,
+   * needs no replacement.
    */
   boolean isRolledOver(KnownNode node) {
     KnownNode replacement = replacements.get(node.name());
@@ -178,18 +163,26 @@ final class Headcount {
     }
     Instant end = ends.apply(node);
     boolean whole = replacement != null && !cameAfter(replacement, end.plus(STEP));
-    // One node beside one other is too weak a sign: that is also a worker beside a web node.
+    // Sign 1: each running node is newer than the departed node, has only part of its services, and
+    // has replaced a node that had exactly its services.
+    // A single running node might just be a worker beside a web node, so it must also have joined
+    // no earlier than 15 minutes before the departure.
     if (whole
         && running.stream().allMatch(other -> hasTakenAPlace(other, node))
         && (running.size() > 1 || cameWithRollout(running.get(0), node))) {
       return true;
     }
+    // For the other two signs, the replacement must have joined no earlier than five minutes before
+    // the departure.
     Instant arrival = replacement == null ? null : replacement.arrival();
     whole &= arrival == null || arrival.isAfter(end.minus(STEP));
+    // Sign 2: each running node has a different application version than the departed node.
     if (running.stream().allMatch(node::hasAnotherVersionThan)) {
       // A canary was added to the others, so they are as many as before.
       return whole || (!counted.containsKey(node.name()) && node.hasOnlyBeenAddedTo(running));
     }
+    // Sign 3: each running node is newer than the departed node, and joined no earlier than 15
+    // minutes before the departure.
     return whole && running.stream().allMatch(other -> cameWithRollout(other, node));
   }
 

@@ -40,11 +40,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>For example, all hosts lose power while node1 is the primary, and node3 returns first. The DC
  * finds no running instance. Before it orders any start, it records that the promotion waits for
- * node1. The wait ends with the next promotion, after five minutes, or when node1 is removed. The
- * record is deleted if all nodes that can run the service have come back under new names.
+ * node1. The wait ends when an instance is promoted, when node1 is removed, or after five minutes.
+ * There is no wait if all nodes that can run the service have new names, as new pods do.
  *
- * <p>After a power cut, the store shows the dead nodes as members until their leases expire. So an
- * instance counts as running only if its node has written something since the DC's node joined.
+ * <p>After a power cut, the store still shows the dead nodes as members with running instances
+ * until their leases expire. So the DC believes only the nodes that have written something since
+ * its own node joined.
  *
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  */
@@ -202,8 +203,8 @@ public final class LastPrimaries {
     } else if (hasOnlyNewNames(last)) {
       return null;
     }
-    // If no instance runs and the wait began in an earlier term, there has been another outage
-    // since. So restart the five-minute wait for the last primary's node.
+    // Begin the five-minute wait for the last primary's node if no instance runs and no wait has
+    // begun in this term. A wait from an earlier term belongs to an earlier outage.
     boolean begins = down && OrderNumber.ofToken(last.awaitedFrom()).term() != next.term();
     long from = begins ? next.token() : last.awaitedFrom();
     Instant until = begins ? null : last.awaitedUntil();
@@ -235,9 +236,10 @@ public final class LastPrimaries {
   }
 
   /**
-   * Returns whether {@code node} has been a member since before the last primary was lost. A node
-   * that rejoined later, as after an outage of the store, still reports the instance that it ran
-   * earlier. That report does not show that the service has stayed up.
+   * Returns whether {@code node} has been a member without a break since before the last primary
+   * was lost. Only then does an instance in its report show that the service has stayed up. A node
+   * that has rejoined since, as after an outage of the store, also reports the instance that it ran
+   * before.
    */
   private boolean wasMemberWith(String node, LastPrimary last) {
     KnownNode primary = KnownNode.of(documents, last.node());

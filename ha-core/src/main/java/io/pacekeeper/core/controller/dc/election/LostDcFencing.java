@@ -27,13 +27,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a candidate for DC fence a lost DC, by the same rules by which the DC fences other nodes.
- * When a device confirms the death, the DC's lease ends, and the {@link Election} follows. This
- * class runs on the nodes that are not DC, and commits the writes that {@link FencingCoordinator}
- * returns.
+ * When a device confirms the death, the DC's lease ends, so the {@link Election} can begin. This
+ * class runs on the nodes that are not DC. {@link FencingCoordinator} makes the decisions, and this
+ * class commits the resulting writes.
  *
- * <p>Only one candidate calls the device, and the stored fencing request names that candidate. A
- * candidate that is itself cut off from the store must not fence the DC. So it calls a device only
- * right after it has committed a transaction that checks the term, the DC's lease and the request.
+ * <p>Only one candidate calls the device. The stored fencing request names that candidate.
+ *
+ * <p>A candidate that is itself cut off from the store must not fence the DC. So just before a
+ * call, the candidate commits a transaction. The commit proves that the candidate reaches the
+ * store, and that the term, the DC's lease and the request have not changed.
  *
  * <p>See {@code docs/design/fencing.md#a-lost-dc}.
  */

@@ -37,21 +37,22 @@ import java.util.function.UnaryOperator;
 
 /**
  * Calls fencing devices for the nodes that are to be fenced, and acts on the answers. For example,
- * after {@code pk fence node node3}, the DC marks the lease of node3 as ending, so that node3 stops
- * its services, and calls the device of node3. When the device succeeds, one transaction stores the
- * confirmed death and marks the lease as dead. That transaction fails if the lease has changed
+ * after {@code pk fence node node3}, the DC marks the lease of node3 as ending, which makes node3
+ * stop its services. The DC also calls the device of node3. When the device succeeds, one
+ * transaction stores the confirmed death and marks the lease as dead, unless the lease has changed
  * meanwhile.
  *
- * <p>If a device reports success although the host still runs, the node finds out at its next
- * renewal and stops its services. If it is cut off from the store, it stops them when its lease
- * ends.
+ * <p>A device may wrongly report success while the host still runs. The fenced node then stops its
+ * services itself: when its next renewal is rejected or, if it cannot reach the store, when its
+ * lease runs out.
  *
  * <p>A candidate for DC also uses this class, to fence a lost DC. The candidate keeps the same
  * coordinator when it is elected, so its device calls continue.
  *
- * <p>{@link FencingReasons} chooses the nodes, {@code FencingRequests} the time, and {@code
- * VictimFencing} the next device. This class requests a device call with {@link Effect.Fence}, and
- * gets the answer as {@link Input.Fenced}. The caller of this class commits the resulting writes.
+ * <p>{@link FencingReasons} decides which nodes to fence, {@code FencingRequests} decides when, and
+ * {@code VictimFencing} chooses the next device. This class requests a device call with
+ * {@link Effect.Fence}, and gets the answer as {@link Input.Fenced}. It returns writes for its
+ * caller to commit.
  *
  * <p>See {@code docs/design/fencing.md}.
  */

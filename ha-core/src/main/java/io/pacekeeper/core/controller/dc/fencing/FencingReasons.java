@@ -42,15 +42,17 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether a device is to fence a node, and why: because the node is lost, or because a
- * request names the node, which may be alive. For example, a node counts as lost when its session
- * with the store has ended and it has not renewed its lease for {@link
- * LeaseDocument#silenceBeforeFencing}. The DC judges the other nodes, and the candidates for DC
- * judge the DC.
+ * Decides whether a device is to fence a node, and why. The DC decides this for the other nodes,
+ * and the candidates for DC decide it for the DC. The main reasons are:
  *
- * <p>There is one exception to the wait for the session. If a silent node has peers, and ran a
- * resource that outlives its lease, such as an IP address, the node is fenced even while its
- * session lasts.
+ * <ul>
+ *   <li>The store has a request to fence the node. The node may be alive.
+ *   <li>The node is lost: its session with the store has ended, and it has not renewed its lease
+ *       for {@link LeaseDocument#silenceBeforeFencing}.
+ *   <li>The node's lease is over, but its host may still run a resource that outlives the JVM, such
+ *       as an IP address. This reason applies even if the node's session has not ended yet, as can
+ *       happen to a node with peers.
+ * </ul>
  *
  * <p>See {@code docs/design/fencing.md#four-invariants}.
  */
@@ -267,11 +269,12 @@ public final class FencingReasons {
   }
 
   /**
-   * Returns whether the request to fence a node that seemed lost can be dropped, because the node
-   * is back. That is safe only if the store shows no device call for the node as due or under way.
+   * Returns whether a node that seemed lost is back, so that the request to fence it can be
+   * dropped. Returns false while the store shows a device call for the node as due or under way,
+   * because the device may already be acting.
    *
-   * <p>A node that returns during a device call loses its lease instead. If that call fails, the
-   * next call can begin before the node has joined again.
+   * <p>A node that returns during such a call loses its lease, and has to join again. If the call
+   * fails, the next call may begin before the node has joined.
    */
   private boolean isBackBetweenCalls(String node, Request open) {
     // Another node counts as back only if the store lists it as a member. This node knows that it

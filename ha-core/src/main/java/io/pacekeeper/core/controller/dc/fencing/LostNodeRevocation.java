@@ -14,16 +14,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Revokes an expired lease, so that the node's Java services can start elsewhere. If a device
- * should still fence the node, the same transaction keeps or creates a fencing request.
+ * Revokes an expired lease, so that the node's Java services can start elsewhere. The node's host
+ * may still have to be fenced. If so, the same transaction stores a fencing request, or keeps the
+ * existing one.
  *
- * <p>For a node whose resources all end with its lease, this transaction is the last chance to
- * create the request. If the cluster created it later, adding a device could power off a node that
- * was lost weeks ago. So such a node is never fenced if its lease was revoked without a request: by
- * an older version of Pacekeeper, before the node had a device, or before a restore.
+ * <p>The request has the scope {@code PROCESS}, so it asks only for the death of the JVM. That
+ * scope lets the node rejoin, and makes a DC of an older version withdraw the request.
  *
- * <p>The request asks only for the death of the JVM (scope {@code PROCESS}), and not of the host.
- * With that scope, the node may still rejoin, and a DC of an older version withdraws the request.
+ * <p>If all of the node's resources end with its lease, the cluster never creates the request
+ * later. Otherwise adding a device could power off a node that was lost weeks ago. As a result,
+ * such a node is not fenced if its lease was revoked before it had a device, before a restore, or
+ * by an older version of Pacekeeper.
  */
 public final class LostNodeRevocation {
   private LostNodeRevocation() {}

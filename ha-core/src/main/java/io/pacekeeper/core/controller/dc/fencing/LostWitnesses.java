@@ -21,18 +21,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shortens the wait for a lost node's lease to expire, in the two cases that the DC cannot handle:
- * the lease of a lost DC, and the lease of this node's previous JVM.
+ * Shortens the wait for the lease of a lost DC, or of this node's previous JVM, to expire. The DC
+ * handles all other leases.
  *
- * <p>A node's witnesses are other nodes that can extend its lease while the store is down. A lost
- * node might still be running on such extensions. So the wait normally lasts as long as the longest
- * store outage that the cluster tolerates. But a witness can extend nothing once the revocation of
- * its own lease is committed. For example, the DC node1 and its witness node2 both crash. Then
- * node3 revokes the expired lease of node2, and waits only one more lease length for node1.
+ * <p>A lease may list witnesses: peers that can extend it while the store is down. Because of such
+ * extensions, the wait normally lasts as long as the longest store outage that the cluster
+ * tolerates. But an extension needs every witness, and a witness whose own lease is revoked grants
+ * none. So this class revokes the expired lease of a witness. For example, the DC node1 and its
+ * witness node2 both crash. Then node3 revokes the lease of node2, and from then on waits only one
+ * lease length for node1.
  *
- * <p>The long wait remains if the lease is unreadable. It also remains if the DC and all its
- * witnesses are cut off from the store while other nodes reach it, or if the leases of the DC and
- * all its witnesses come from a restored backup.
+ * <p>The wait is not shortened in these cases:
+ *
+ * <ul>
+ *   <li>The lease is unreadable.
+ *   <li>The DC and all its witnesses are cut off from the store, while other nodes reach it.
+ *   <li>The leases of the DC and all its witnesses come from a restored backup.
+ * </ul>
  *
  * <p>See {@code docs/design/peers.md#shortening-the-wait-for-lost-witnesses}.
  */

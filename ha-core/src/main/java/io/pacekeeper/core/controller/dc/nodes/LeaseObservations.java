@@ -22,10 +22,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how long the leases of other nodes have gone without a renewal. All timers restart after
- * this node's own lease has expired, because after an outage of the store every lease looks old to
- * the first node that reconnects. Revoking those leases would be safe but useless, since their
- * holders are about to renew them.
+ * Tracks how long the leases of other nodes have gone without a renewal.
+ *
+ * <p>If this node's own lease expires, the store may have been down, so that no node could renew.
+ * This class then measures all leases from zero again. Otherwise the first node to reconnect would
+ * revoke the leases of healthy nodes that are about to renew, which is safe but needless.
  */
 public final class LeaseObservations {
   /**

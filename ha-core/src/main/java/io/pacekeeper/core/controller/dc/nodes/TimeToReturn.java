@@ -11,16 +11,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delays the fencing of silent nodes after this node has joined or reconnected, because the same
- * outage may have hit them. Each silent node gets one lease length to start up, and another to wait
- * for its former lease to expire, plus the safety margin for clock drift.
+ * Delays the fencing of silent nodes after this node has joined or reconnected to the store,
+ * because the same outage may have hit them. The delay is two lease lengths plus the safety margin
+ * for clock drift. That gives a silent node one lease length to start a new JVM, and gives that JVM
+ * the time to wait for the old JVM's lease to expire.
  *
- * <p>If this node has another outage within the same session with the store, the delay does not
- * start over. The silent nodes keep the time that they had left, but at least a quarter of a lease
- * length.
+ * <p>If this node is cut off again but keeps its session with the store, the delay only pauses.
+ * Afterwards each silent node has its remaining time, but at least a quarter of a lease length.
  *
- * <p>The same delay applies if a node vanishes while it is calling a device to fence another node.
- * That call may have rebooted the other node's host, which then needs time to return.
+ * <p>The delay also applies to a node whose fencing device was being called when the calling node
+ * vanished. That call may have rebooted the host, which then needs time to return.
  *
  * <p>See {@code docs/design/fencing.md#after-an-outage}.
  */

@@ -34,23 +34,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the orders for a scheduler's decision, but holds back the actions that would break an
- * ordering constraint if they were ordered now. A later decision includes them again.
+ * Builds the orders for a scheduler's decision, but holds back the actions that must not be ordered
+ * yet. A later decision includes them again. The rules are:
  *
  * <ul>
- *   <li>A resource does not start until the stops of its dependents have been ordered. Otherwise a
- *       later decision would find the resource already starting, and would see no reason to restart
- *       the dependents. For example, if {@code a}, {@code b} and {@code c} start in that order on
- *       three nodes and {@code a} is restarted, {@code a} starts again only when {@code c} has
- *       stopped.
- *   <li>A resource is not stopped while a dependent may be starting without having reported that,
- *       because the scheduler does not know that it has to stop that dependent first. If the
- *       dependent's node does not answer, the stop waits until that node has lost its lease.
- *   <li>After an outage of the store, a resource waits until the nodes that run its prerequisites
- *       have reported again, because those nodes may have stopped the prerequisites meanwhile.
- *   <li>A restart that is under way is not ordered again. To the scheduler, an instance that waits
- *       for its start or promotion looks already started or promoted, so the scheduler would stop
- *       or demote it a second time.
+ *   <li>A resource that restarts does not start again until the stops of its dependents have been
+ *       ordered. Otherwise the next decision would find the resource already starting, and would
+ *       not restart the dependents.
+ *   <li>A resource does not stop while a dependent may have begun a start that its node has not
+ *       reported yet. The scheduler does not know of that start, so it would not stop the dependent
+ *       first. The wait ends when that node reports, or loses its lease.
+ *   <li>After an outage of the store, a resource is not started or promoted until the nodes that
+ *       run its prerequisites have reported again. They may have stopped those meanwhile.
+ *   <li>A restart that is under way is not ordered again. The scheduler treats an instance that
+ *       waits for its start or promotion as already started or promoted, so it plans a second stop
+ *       or demotion.
  * </ul>
  */
 public final class DelayedActions {

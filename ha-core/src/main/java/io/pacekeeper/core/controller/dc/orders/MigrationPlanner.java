@@ -18,12 +18,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans live migrations: copies the state that a resource has handed over at its stop from the old
- * node's report into the start order for the new node.
+ * Plans live migrations, in which a resource takes its state along to another node. When the
+ * resource stops, the old node reports the state. This class copies it into the start order for the
+ * new node.
  *
- * <p>A reported state is valid only while the old node's orders still contain the stop that asked
- * for it. The transaction that orders the next start removes that stop. So only the very next
- * activation gets the state, even if the DC changes.
+ * <p>Only the very next activation may get the state, even if the DC changes. So a reported state
+ * is used only while the stop is still in the old node's orders, and the transaction that orders
+ * the next start removes that stop.
  *
  * <p>The number of concurrent migrations and the total size of their states are limited, because
  * ZooKeeper limits the size of a write.

@@ -18,10 +18,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Maintains {@link OrdersDocument#restarting}, the instances that were stopped on a node for a
- * restart and should start there again. An entry is added together with the stop order, and
- * normally removed with later orders. The DC makes a write just to remove an entry only if the
- * instance has started on another node.
+ * Maintains {@link OrdersDocument#restarting}, the list of instances that were stopped on a node
+ * for a restart and should start there again. An instance is added together with its stop order. It
+ * is normally removed after the restart, whenever the node next gets orders. But if the instance
+ * has started on another node, the DC writes new orders just to remove it.
  */
 final class RestartNotes {
   private final Map<String, NodeTracker.Entry> nodes;
@@ -47,8 +47,9 @@ final class RestartNotes {
   }
 
   /**
-   * Returns whether an instance that a node lists as restarting now runs on another node. The entry
-   * must then be removed, or it would pull the instance back after its next failure.
+   * Returns whether an instance that is listed as restarting on {@code node} now runs on another
+   * node. The entry must then be removed. It gives the instance stickiness on {@code node}, so the
+   * instance would move back there after its next failure.
    */
   boolean isOutdated(String node) {
     Set<String> noted = facts(node).restarting();

@@ -43,10 +43,10 @@ import org.jspecify.annotations.Nullable;
  * A snapshot of a cluster in which the DC has nothing left to order. From this snapshot, the DC
  * makes succession plans: failovers that are decided in advance, each for the loss of one node.
  *
- * <p>A plan contains the first orders after the loss of a node, including stops and demotions. The
- * DC orders the rest after the failover has begun: the actions that have to wait for another node,
- * and the starts and promotions that exceed the plan's size limit. If a stop or a demotion exceeds
- * that limit, the node gets no plan.
+ * <p>A plan contains only the first orders of the failover. It leaves out the actions that have to
+ * wait for another node, and the starts and promotions that exceed its size limit. The DC orders
+ * those during the failover. Stops and demotions are never left out for size: if they exceed the
+ * limit, the node gets no plan.
  *
  * @param basis the documents from which the DC's decision was made. A plan is valid only while
  *     their versions are unchanged

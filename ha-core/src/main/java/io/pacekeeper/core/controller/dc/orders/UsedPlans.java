@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Publishes the events of a failover that followed a succession plan (orders that a DC had decided
- * in advance), and adds those events to the history. If this DC made the plan, it can also save the
- * scheduler's input for the failover. Another DC cannot, because that input is kept only in memory.
+ * Publishes the events of a failover whose orders a DC had decided in advance (a succession plan),
+ * and adds those events to the history. This class can also save the scheduler input from which the
+ * plan was made, but only if this DC made the plan, because that input is kept only in memory.
  */
 public final class UsedPlans {
   private final Documents documents;
