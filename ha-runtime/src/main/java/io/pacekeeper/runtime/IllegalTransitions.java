@@ -25,7 +25,10 @@ public final class IllegalTransitions implements Consumer<String> {
   /** Logs the transition, and throws only in Pacekeeper's own build. */
   public static final Consumer<String> LOGGED = new IllegalTransitions(/* fatal= */ false);
 
-  /** Always throws. It is for the simulator, which also runs outside of the build. */
+  /**
+   * Always throws. The simulator uses this one, because it must fail at a violation even when it
+   * runs without the build's environment variable.
+   */
   public static final Consumer<String> FATAL = new IllegalTransitions(/* fatal= */ true);
 
   static final String FILE_VARIABLE = "PK_TEST_ILLEGAL_TRANSITIONS";

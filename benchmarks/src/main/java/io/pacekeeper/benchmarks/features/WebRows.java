@@ -46,7 +46,7 @@ final class WebRows {
   static void measure(Pk pk, Rows rows) throws Exception {
     Path log = pk.site().folder.resolve("web.log");
     ProcessBuilder command = pk.command("web --port 0 --allow-changes");
-    // Each viewer logs in.
+    // Without credentials of its own, pk web asks each viewer to log in, as in production.
     command.environment().remove("PACEKEEPER_CREDENTIALS");
     Process server = command.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {

@@ -38,10 +38,10 @@ public final class MethodResults {
   }
 
   /**
-   * Throws if a framework would run a method on another thread, as Micronaut and CDI do for {@code
-   * @Async} and {@code @Asynchronous}, because the node could not tell when the work has ended. A
-   * method that returns a {@link CompletionStage} is accepted, because the node can wait for that
-   * stage.
+   * Throws if a framework would run a method on another thread, as Micronaut and CDI do for
+   * {@code @Async} and {@code @Asynchronous}, because the node could not tell when the work has
+   * ended. A method that returns a {@link CompletionStage} is accepted, because the node can wait
+   * for that stage.
    *
    * @param type the class of the object on which the method is called
    */

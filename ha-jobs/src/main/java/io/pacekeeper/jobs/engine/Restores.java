@@ -19,17 +19,19 @@ import org.jspecify.annotations.Nullable;
  * on an administrator's request, and goes on with 04:00.
  *
  * <ul>
- *   <li>Most jobs withhold the due times that {@code catchUp} would have run, and skip older ones.
+ *   <li>Most jobs withhold the due times that {@code catchUp} would have run. They skip older ones,
+ *       as after any other downtime.
  *   <li>A job that leaves missed due times open, as with {@code exactlyOnce}, withholds all due
  *       times up to the restore.
- *   <li>If a job's fixed delay expired before the restore, the next delay counts from the restore.
+ *   <li>If a job with a fixed delay was due before the restore, it is next due one delay after the
+ *       restore.
  *   <li>A cron job that has no run in the backup withholds nothing, and begins at its next due time
  *       without a warning.
  * </ul>
  *
  * <p>A host whose clock is ahead could have run a due time that seems to lie after the restore, and
  * the job would repeat that run. So the hosts' clocks must differ by less than the time for which
- * the store was down. If a running node noticed the restore, 10 s more are allowed.
+ * the store was down. They may differ by 10 s more if a running node noticed the restore.
  *
  * @param restoredAt the time of the last restore, or null
  * @param apartAt the time of the last restore that may have reset the store without resetting the

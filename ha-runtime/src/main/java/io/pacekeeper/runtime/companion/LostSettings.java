@@ -27,9 +27,9 @@ public final class LostSettings {
               + "|cloud[._-]config[._-](uri|name|profile|label))([._\\[-].*)?");
 
   /**
-   * Matches properties whose name contains a map key, such as
-   * {@code pacekeeper.attributes.rack-id}. An upper-case environment variable cannot set them,
-   * because the key would lose its case and hyphens.
+   * Matches properties whose name contains a map key, such as {@code
+   * pacekeeper.attributes.rack-id}. An upper-case environment variable cannot set them, because the
+   * key would lose its case and hyphens.
    */
   private static final Pattern OF_A_MAP =
       Pattern.compile(

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * this JVM. For example, dash drops {@code spring.profiles.active}, because the name contains dots.
  * A start script cannot detect the loss, because dash and BusyBox hide such variables from scripts.
  *
- * <p>This class compares the JVM's environment with those of the shells, which it reads from
- * {@code /proc}. That works only for shells that are still running: those that wait for this JVM to
- * exit, and the one that runs the script {@code pk-guard}.
+ * <p>This class compares the JVM's environment with those of the shells, which it reads from {@code
+ * /proc}. That works only for shells that are still running: those that wait for this JVM to exit,
+ * and the one that runs the script {@code pk-guard}.
  *
  * <p>Most lost variables only cause a warning. If an important one is lost, {@link LostSettings}
  * refuses to start the node.

@@ -11,8 +11,8 @@ import java.util.concurrent.locks.ReentrantLock;
 /**
  * Keeps a fencing device's {@code on} from overtaking an earlier {@code off} for the same host. An
  * {@code off} that times out is interrupted, but may keep running. If it took effect after the
- * {@code on}, the host would stay off without a warning. So the {@code on} waits until the
- * {@code off} has returned.
+ * {@code on}, the host would stay off without a warning. So the {@code on} waits until the {@code
+ * off} has returned.
  */
 final class RunningCuts {
   private final ReentrantLock lock = new ReentrantLock();

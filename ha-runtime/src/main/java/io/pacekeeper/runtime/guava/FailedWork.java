@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether the stop of a Guava service has really failed. Guava reports two cases alike:
- * that {@code shutDown()} has thrown, and that the service's work ({@code run()} or
- * {@code runOneIteration()}) has thrown during the stop. In the second case Guava still calls
- * {@code shutDown()}, so the service may have stopped properly.
+ * that {@code shutDown()} has thrown, and that the service's work ({@code run()} or {@code
+ * runOneIteration()}) has thrown during the stop. In the second case Guava still calls {@code
+ * shutDown()}, so the service may have stopped properly.
  *
  * <p>If both the work and {@code shutDown()} throw, Guava reports the work's exception. It either
  * attaches the other one as suppressed, or only logs it. So this class also listens to Guava's log

@@ -19,15 +19,15 @@ import org.jspecify.annotations.Nullable;
  * that the stop has failed, unless the stack trace shows otherwise. To avoid a needless halt:
  *
  * <ul>
- *   <li>If {@code stopAsync()} cancels the start of your {@code AbstractService}, call
- *       {@code notifyStopped()}, not {@code notifyFailed()}.
+ *   <li>If {@code stopAsync()} cancels the start of your {@code AbstractService}, call {@code
+ *       notifyStopped()}, not {@code notifyFailed()}.
  *   <li>If {@code startUp()}, {@code run()} or {@code runOneIteration()} rethrows an exception from
  *       another thread, wrap it in a new exception, so that the stack trace shows your method.
  * </ul>
  *
- * <p>Normally, the node lets an {@code AbstractService} finish its start before it calls
- * {@code stopAsync()}. To be told of a stop during the start, override {@code doCancelStart()}. You
- * need that override even if your start only polls {@code state()}.
+ * <p>Normally, the node lets an {@code AbstractService} finish its start before it calls {@code
+ * stopAsync()}. To be told of a stop during the start, override {@code doCancelStart()}. You need
+ * that override even if your start only polls {@code state()}.
  */
 public final class GuavaResource {
   private static final SafeLog LOG = new SafeLog(GuavaResource.class);

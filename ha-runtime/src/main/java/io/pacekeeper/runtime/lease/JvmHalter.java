@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>A native exit (status 79), on Java 25 unless native access is denied. Java prints a warning
  *       unless it has {@code --enable-native-access=ALL-UNNAMED}.
  *   <li>SIGKILL (status 137), on Linux unless the JVM is process 1.
- *   <li>A deliberate SIGBUS (status 135), for process 1 of a container. It needs a writable
- *       {@code java.io.tmpdir} and the module {@code jdk.unsupported}.
+ *   <li>A deliberate SIGBUS (status 135), for process 1 of a container. It needs a writable {@code
+ *       java.io.tmpdir} and the module {@code jdk.unsupported}.
  *   <li>{@code Runtime.halt}, however long it takes. A service can then run twice.
  * </ol>
  *

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A JVM starts threads one at a time, which would delay jobs that are due together. To hide that
  * delay, a run's thread is started while the run is being recorded in the store, and then waits for
- * its task. The thread is not started even earlier, before the due time, because the setting
- * {@code jobThreads} would then no longer limit the number of threads.
+ * its task. The thread is not started even earlier, before the due time, because the setting {@code
+ * jobThreads} would then no longer limit the number of threads.
  *
  * <p>A waiting thread is handed its task directly, and is woken with {@code unpark}. With a shared
  * lock, the threads would wake up one after another, which takes milliseconds each on a busy

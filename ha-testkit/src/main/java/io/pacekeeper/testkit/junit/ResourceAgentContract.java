@@ -69,8 +69,8 @@ public abstract class ResourceAgentContract {
   private final List<Made> made = new ArrayList<>();
 
   /**
-   * Set by {@link #wrappedSuccessor} to make several agents share one service object.
-   * {@link #agentOf} then returns agents that bind to the newest service object when they are first
+   * Set by {@link #wrappedSuccessor} to make several agents share one service object. {@link
+   * #agentOf} then returns agents that bind to the newest service object when they are first
    * called.
    */
   private boolean sharing;

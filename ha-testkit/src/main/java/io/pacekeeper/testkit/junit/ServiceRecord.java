@@ -90,7 +90,10 @@ final class ServiceRecord {
     return begun;
   }
 
-  /** Returns the active runs for which an id or the name of an instance stands. */
+  /**
+   * Returns the active instances that match a name. The name of an instance matches that instance.
+   * The id of a service matches the service and its numbered instances, except replicas.
+   */
   private Set<Run> namedBy(String name) {
     return Sets.union(byId.get(name), byName.get(name));
   }

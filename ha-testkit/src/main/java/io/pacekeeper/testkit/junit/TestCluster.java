@@ -443,10 +443,10 @@ public final class TestCluster implements AutoCloseable {
   /**
    * Lets time pass until a job is due and that run has succeeded or failed, and returns the run.
    *
-   * <p>The run must end within five minutes. To simulate a long run, call
-   * {@code run.activation().timer().pause(duration)} in the job's method. To run a job at once,
-   * call {@code admin().trigger(job).apply()}. To avoid the long wait for a monthly job, set
-   * {@link HaCluster#startTime}.
+   * <p>The run must end within five minutes. To simulate a long run, call {@code
+   * run.activation().timer().pause(duration)} in the job's method. To run a job at once, call
+   * {@code admin().trigger(job).apply()}. To avoid the long wait for a monthly job, set {@link
+   * HaCluster#startTime}.
    */
   public JobStatus.Run advanceToNextRun(String job) {
     return new NextRun(this, world, job).await();

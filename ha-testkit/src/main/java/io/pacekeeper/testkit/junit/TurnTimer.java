@@ -67,9 +67,9 @@ record TurnTimer(World world, Timeline process, TurnThreads threads) implements 
   }
 
   /**
-   * Throws if the node was killed or the test has ended, to end a thread's wait for the
-   * {@code CompletionStage} of a service's method. An interrupt cannot end that wait, because the
-   * node ignores it and waits again.
+   * Throws if the node was killed or the test has ended, to end a thread's wait for the {@code
+   * CompletionStage} of a service's method. An interrupt cannot end that wait, because the node
+   * ignores it and waits again.
    */
   private void requireLiving() {
     if (threads.hasEnded()) {

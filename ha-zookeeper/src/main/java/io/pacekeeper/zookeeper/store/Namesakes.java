@@ -27,8 +27,8 @@ import org.apache.zookeeper.ZooKeeper;
  *   <li>The connect string {@code zk1:2181/prod} puts the cluster into {@code /prod/pacekeeper}.
  *       The node looks in {@code /prod} and in {@code /pacekeeper}.
  *   <li>The connect string {@code zk1:2181} puts the cluster into {@code /pacekeeper}. The node
- *       looks in places such as {@code /prod/pacekeeper}, in case the user has forgotten
- *       {@code /prod}.
+ *       looks in places such as {@code /prod/pacekeeper}, in case the user has forgotten {@code
+ *       /prod}.
  * </ul>
  *
  * <p>If the user has set the chroot explicitly, the node warns instead of refusing, because staging

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a node from creating an open cluster, which everybody can write to. Also keeps a node with
- * external agents from joining an open cluster. These checks are skipped if the user has set
- * {@code noCredentials}, or if all servers are on loopback. Each store connection has its own
- * instance. Thread-safe.
+ * external agents from joining an open cluster. These checks are skipped if the user has set {@code
+ * noCredentials}, or if all servers are on loopback. Each store connection has its own instance.
+ * Thread-safe.
  *
  * <p>A node without agents may join an open cluster that already exists, such as one that an older
  * Pacekeeper has created. Having joined, that node may also recreate the open cluster if ZooKeeper

@@ -57,8 +57,8 @@ import java.util.SortedMap;
  * <p>A call usually notices at once that the store is unreachable, but needs 4 s if the store has
  * only just stopped answering. Allow for those 4 s in the timeouts of monitors.
  *
- * <p>The status warns if an agent calls a tool in an unsupported way, or by its path in
- * {@code /usr/sbin}. The node attribute {@code #unsupported-INSTANCE} shows an instance's first
+ * <p>The status warns if an agent calls a tool in an unsupported way, or by its path in {@code
+ * /usr/sbin}. The node attribute {@code #unsupported-INSTANCE} shows an instance's first
  * unsupported call. If that call comes from a stop, or from a probe (a single check) that finds
  * nothing running, it is only logged. A plain {@code cibadmin -Q} is unsupported too, but causes no
  * warning, because the agents' shell library calls it without needing the result.

@@ -16,8 +16,8 @@ import java.util.Set;
  * a resource's timers can be removed with that resource. A listener on the registry notes each new
  * timer. Searching the registry at each removal would be slow, because a search scans all meters.
  *
- * <p>Micrometer cannot unregister a listener, so the registry keeps this object alive.
- * {@link #close} therefore empties this object, to avoid a leak.
+ * <p>Micrometer cannot unregister a listener, so the registry keeps this object alive. {@link
+ * #close} therefore empties this object, to avoid a leak.
  */
 final class ObservedTimers implements AutoCloseable {
   private static final Set<String> NAMES =

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>{@code verb} names a method of {@link ClusterAdmin}.
- *   <li>{@code lasting} is a duration such as {@code 2h}. A move accepts it only with
- *       {@code sticky}.
+ *   <li>{@code lasting} is a duration such as {@code 2h}. A move accepts it only with {@code
+ *       sticky}.
  *   <li>{@code node} limits a {@code cleanup} to one node.
  *   <li>{@code resource} names the job of a {@code runJob}.
  * </ul>

@@ -56,9 +56,9 @@ final class AdvisedBean {
   }
 
   /**
-   * A call that is passing through the advice of one proxy. It carries the call's
-   * {@link CallPlace}. Retry advice clones the invocation for each attempt, so the place reaches
-   * every attempt, even one that runs on another thread.
+   * A call that is passing through the advice of one proxy. It carries the call's {@link
+   * CallPlace}. Retry advice clones the invocation for each attempt, so the place reaches every
+   * attempt, even one that runs on another thread.
    */
   static final class Invocation extends ReflectiveMethodInvocation {
     private final Step inner;

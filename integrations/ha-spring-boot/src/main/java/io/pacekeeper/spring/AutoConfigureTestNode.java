@@ -15,8 +15,8 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * application's services, so import those that the test needs.
  *
  * <p>Each application context gets an empty cluster, which is deleted when the context closes. The
- * properties for servers, credentials, the client and the companion are ignored, and so are
- * {@code store}, {@code enabled}, {@code await-setup}, {@code peer-port} and {@code startup-delay}.
+ * properties for servers, credentials, the client and the companion are ignored, and so are {@code
+ * store}, {@code enabled}, {@code await-setup}, {@code peer-port} and {@code startup-delay}.
  *
  * <p>Spring may cache several contexts, but only the context in use runs its services. When a test
  * returns to a cached context, that context's services start again, so wait for them in each test

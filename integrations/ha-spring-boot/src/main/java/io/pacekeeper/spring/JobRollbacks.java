@@ -30,9 +30,9 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
  *       the method's own transaction is rolled back.
  * </ul>
  *
- * <p>For an exception in the {@code throws} clause, the job's author must choose with
- * {@code rollbackFor} or {@code noRollbackFor}. This class cannot choose, because the job may rely
- * on the commit, for example to record which mails it has already sent.
+ * <p>For an exception in the {@code throws} clause, the job's author must choose with {@code
+ * rollbackFor} or {@code noRollbackFor}. This class cannot choose, because the job may rely on the
+ * commit, for example to record which mails it has already sent.
  */
 final class JobRollbacks implements TransactionAttributeSource {
   private final TransactionAttributeSource declared;

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps Spring advice from calling a job's or service's method again after the node has told that
  * call to end.
  *
- * <p>Suppose that a deployment interrupts a job with {@code @Retryable}. The advice sees the
- * {@code InterruptedException} as a failure, and retries. The node interrupts only once, so the new
+ * <p>Suppose that a deployment interrupts a job with {@code @Retryable}. The advice sees the {@code
+ * InterruptedException} as a failure, and retries. The node interrupts only once, so the new
  * attempt would keep running. This class therefore refuses each further attempt: it throws the last
  * exception again, without calling the method. It also interrupts the advice's pause between
  * attempts (the backoff), which could be longer than the stop's timeout.

@@ -111,9 +111,9 @@ final class RunStages {
             // again, and that call would be refused if the run had already ended.
             end.complete(true);
           });
-      // Give the advice a copy of "own", so that "own" fails before the advice sees the failure.
-      // Otherwise the retry could find "own" incomplete, and wait for it instead of calling the
-      // method again.
+      // Retry advice waits for the future "own" while it is incomplete, instead of calling the
+      // method again. So "own" must fail before the advice sees the failure. A copy ensures that,
+      // because it completes after "own".
       return method.result().isAssignableFrom(CompletableFuture.class) ? own.copy() : stage;
     } catch (Throwable e) {
       own.completeExceptionally(e);

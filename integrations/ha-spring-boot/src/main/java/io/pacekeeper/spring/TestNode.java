@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps the node of one Spring test context from competing with the nodes of other contexts.
  *
- * <p>Spring caches test contexts, so the nodes of earlier tests keep running. With
- * {@link AutoConfigureTestNode}, each node has its own cluster, but their services often use the
- * same database or broker. Without that annotation, the nodes would join the same real cluster
- * under the same name.
+ * <p>Spring caches test contexts, so the nodes of earlier tests keep running. With {@link
+ * AutoConfigureTestNode}, each node has its own cluster, but their services often use the same
+ * database or broker. Without that annotation, the nodes would join the same real cluster under the
+ * same name.
  *
  * <p>So before a node joins, this class makes the competing nodes leave, except those that a test
  * is still using. The joining node gets higher fencing tokens than all earlier nodes.

@@ -128,10 +128,10 @@ public final class ClusterPage implements AutoCloseable {
     }
 
     /**
-     * Adds a reverse proxy that terminates TLS. The page trusts its headers
-     * {@code X-Forwarded-Proto}, {@code X-Forwarded-For} and {@code X-Forwarded-Host}. Requests
-     * through the proxy never count as local, so you must set a {@link #host}, and users must log
-     * in. By default the page trusts no proxy, even if the servlet container does.
+     * Adds a reverse proxy that terminates TLS. The page trusts its headers {@code
+     * X-Forwarded-Proto}, {@code X-Forwarded-For} and {@code X-Forwarded-Host}. Requests through
+     * the proxy never count as local, so you must set a {@link #host}, and users must log in. By
+     * default the page trusts no proxy, even if the servlet container does.
      *
      * <p>This setting works only on Tomcat, Jetty and Undertow. On any other server, use TLS
      * between the proxy and the page instead. There, the page takes a request as encrypted if the
@@ -142,8 +142,8 @@ public final class ClusterPage implements AutoCloseable {
      * which Spring Boot enables in Kubernetes, hides the clients' addresses from the page. With
      * that valve, one client's failed logins delay all clients of the proxy.
      *
-     * @param address an IP address such as {@code 10.0.0.7}, or a network such as
-     *     {@code 10.0.0.0/24}
+     * @param address an IP address such as {@code 10.0.0.7}, or a network such as {@code
+     *     10.0.0.0/24}
      */
     public Builder trustedProxy(String address) {
       proxies.add(TrustedProxy.parse(address));

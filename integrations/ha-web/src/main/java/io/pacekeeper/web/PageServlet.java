@@ -32,10 +32,10 @@ import org.slf4j.LoggerFactory;
  * <p>The page updates itself, and loads nothing from other sites. If the cluster has jobs, an open
  * tab makes the server read all checkpoints every few seconds.
  *
- * <p>There are two ways to request a change. The page posts it to {@code /begin}, and polls
- * {@code /result} until the change has ended. A script can post it to {@code /change}, which blocks
- * for as long as the same {@code pk} command would. Either way, the change is refused if it would
- * no longer do what its preview showed.
+ * <p>There are two ways to request a change. The page posts it to {@code /begin}, and polls {@code
+ * /result} until the change has ended. A script can post it to {@code /change}, which blocks for as
+ * long as the same {@code pk} command would. Either way, the change is refused if it would no
+ * longer do what its preview showed.
  *
  * <p>See {@code docs/design/commands.md#the-web-page}.
  */

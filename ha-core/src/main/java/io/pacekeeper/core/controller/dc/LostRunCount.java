@@ -60,9 +60,9 @@ public final class LostRunCount {
   }
 
   /**
-   * Returns a lower bound on the time since the leases that a restore erased from the store have
-   * ended. Jobs use it to wait for runs that began under those leases. Returns null if they need
-   * not wait. See {@link io.pacekeeper.api.internal.JobHost#sinceLostLeases}.
+   * A restore can erase leases from the store, and jobs then wait for the runs that began under
+   * those leases. Returns how long ago those leases have ended at least, or null if jobs need not
+   * wait. See {@link io.pacekeeper.api.internal.JobHost#sinceLostLeases}.
    */
   public @Nullable Duration sinceLostLeases(Moment now) {
     return over == null ? null : over.withJobsWaited(counted(now)).sinceLostLeases(now.wall());

@@ -41,9 +41,9 @@ import org.jspecify.annotations.Nullable;
  * returned, one transaction releases the lease, deletes the member document and writes the last
  * report. If resources of external agents are left running, that report names them.
  *
- * <p>If a stop fails, the node halts the JVM. If a resource's callback has called
- * {@code System.exit}, that callback never returns, so the resource cannot be stopped. The node
- * then keeps its lease and waits for the JVM to exit.
+ * <p>If a stop fails, the node halts the JVM. If a resource's callback has called {@code
+ * System.exit}, that callback never returns, so the resource cannot be stopped. The node then keeps
+ * its lease and waits for the JVM to exit.
  *
  * <p>A node leaves when its application or an administrator asks for that. In the second case the
  * JVM keeps running, and waits until it may join again.

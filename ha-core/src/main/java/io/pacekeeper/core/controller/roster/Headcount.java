@@ -163,10 +163,11 @@ final class Headcount {
     }
     Instant end = ends.apply(node);
     boolean whole = replacement != null && !cameAfter(replacement, end.plus(STEP));
-    // Sign 1: each running node is newer than the departed node, has only part of its services, and
-    // has replaced a node that had exactly its services.
-    // A single running node might just be a worker beside a web node, so it must also have joined
-    // no earlier than 15 minutes before the departure.
+    // Sign 1: the new release has split the departed node's services among several kinds of node.
+    // Each running node is then newer than the departed node, declares only some of those services,
+    // and has replaced a node that declared all of them. If only one node is running, it may
+    // instead be another kind of node of the same release. So that node must also have joined in
+    // the 15 minutes before the departure, or later.
     if (whole
         && running.stream().allMatch(other -> hasTakenAPlace(other, node))
         && (running.size() > 1 || cameWithRollout(running.get(0), node))) {

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FreshScores {
   /**
-   * The longest interval of health checks for which a promotion waits to get new scores. It equals
-   * the longest backoff of a retry.
+   * A promotion waits for new scores only from health checks that run at least this often. So the
+   * wait is no longer than the longest backoff before a failed service is retried, plus the margin.
    */
   private static final Duration MAX_INTERVAL = Duration.ofSeconds(30);
 

@@ -5,8 +5,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A running call of an agent. It determines what happens if the agent calls a tool, such as
- * {@code crm_attribute}, while the store is unreachable. Thread-safe.
+ * A running call of an agent. It determines what happens if the agent calls a tool, such as {@code
+ * crm_attribute}, while the store is unreachable. Thread-safe.
  *
  * <p>The tool normally waits for the store. A monitor would then time out, and the cluster would
  * restart a healthy database. So such a monitor is killed, and its result is discarded.

@@ -26,9 +26,9 @@ import org.springframework.aop.support.AopUtils;
  * handled yet, and whether the thread is waiting for the broker. A stop may interrupt such a wait,
  * but does not interrupt the application's rebalance listener.
  *
- * <p>A partition may have no committed offset when the service moves. With
- * {@code auto.offset.reset=latest}, the next node would then begin at the partition's end, and skip
- * the records that arrived during the move. So the stop commits the current position of such a
+ * <p>A partition may have no committed offset when the service moves. With {@code
+ * auto.offset.reset=latest}, the next node would then begin at the partition's end, and skip the
+ * records that arrived during the move. So the stop commits the current position of such a
  * partition, unless the application acknowledges records manually.
  */
 final class KafkaClient {

@@ -20,8 +20,8 @@ import org.springframework.util.ReflectionUtils;
  * on the class path.
  *
  * <p>For Rabbit and JMS, only some container classes are supported. An annotated listener with any
- * other container is refused. A resource can still list such a container in its property
- * {@code beans}. The cluster then starts and stops it like any other {@code SmartLifecycle} bean.
+ * other container is refused. A resource can still list such a container in its property {@code
+ * beans}. The cluster then starts and stops it like any other {@code SmartLifecycle} bean.
  */
 enum Library {
   KAFKA(

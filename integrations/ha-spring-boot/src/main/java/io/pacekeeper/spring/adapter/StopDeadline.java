@@ -12,9 +12,9 @@ final class StopDeadline {
   private static final long LAST_CHANCE = Duration.ofSeconds(2).toNanos();
 
   /**
-   * A wait for the messaging library is given up once it has lasted a fifth of the time that the
-   * stop has left. This leaves time to stop other listeners and resources. For example, a wait that
-   * begins with 6 s left ends after 1 s, when 5 s are left.
+   * Limits each wait for the messaging library, so that time remains to stop other listeners and
+   * resources. The wait ends when the time waited, multiplied by this number, reaches the time that
+   * the stop has left at that moment. So a wait that begins with 6 s left ends after 1 s.
    */
   private static final int SHARE = 5;
 

@@ -77,8 +77,8 @@ public final class FencingHistory {
   }
 
   /**
-   * Returns a simulation in which some devices do not support the action {@code reboot} or
-   * {@code on}. That simulation also checks that the status warns of each host that stays off.
+   * Returns a simulation in which some devices do not support the action {@code reboot} or {@code
+   * on}. That simulation also checks that the status warns of each host that stays off.
    */
   public static FencingHistory withAnyActions(long seed) {
     FencingHistory history = new FencingHistory(seed);

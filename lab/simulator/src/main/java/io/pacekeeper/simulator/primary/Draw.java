@@ -127,8 +127,8 @@ record Draw(
   /**
    * The last phase of a scenario: a replica falls behind, and then nodes go down.
    *
-   * @param flaky whether, before the nodes go down, a check of the primary or of the service
-   *     {@code address} fails every two minutes
+   * @param flaky whether, before the nodes go down, a check of the primary or of the service {@code
+   *     address} fails every two minutes
    * @param after the seconds from the last failure until the nodes go down, up to a day
    * @param gap the seconds between the restarts of two nodes; the last primary restarts last
    */

@@ -32,8 +32,8 @@ enum Property {
   BEST_COPY,
 
   /**
-   * A replica with fewer entries than the primary is promoted only if it has not failed for several
-   * minutes, or if the primary cannot start.
+   * A replica with fewer entries than the primary is promoted only if that replica has had no
+   * failure in the last several minutes, or if the primary cannot start.
    */
   NO_LOSS,
 

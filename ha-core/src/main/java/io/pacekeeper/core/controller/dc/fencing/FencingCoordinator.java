@@ -50,9 +50,9 @@ import java.util.function.UnaryOperator;
  * coordinator when it is elected, so its device calls continue.
  *
  * <p>{@link FencingReasons} decides which nodes to fence, {@code FencingRequests} decides when, and
- * {@code VictimFencing} chooses the next device. This class requests a device call with
- * {@link Effect.Fence}, and gets the answer as {@link Input.Fenced}. It returns writes for its
- * caller to commit.
+ * {@code VictimFencing} chooses the next device. This class requests a device call with {@link
+ * Effect.Fence}, and gets the answer as {@link Input.Fenced}. It returns writes for its caller to
+ * commit.
  *
  * <p>See {@code docs/design/fencing.md}.
  */

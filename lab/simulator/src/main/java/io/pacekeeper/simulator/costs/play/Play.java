@@ -10,9 +10,9 @@ import java.util.function.Consumer;
 
 /**
  * Runs one random scenario (a {@link Draw}) on an in-memory test cluster, and measures its costs.
- * After a warm-up, the scenario's incidents occur during up to half an hour of virtual time.
- * {@link Accounts} adds up the costs, such as the time for which a service has no working instance.
- * On one build, the same scenario always has the same costs.
+ * After a warm-up, the scenario's incidents occur during up to half an hour of virtual time. {@link
+ * Accounts} adds up the costs, such as the time for which a service has no working instance. On one
+ * build, the same scenario always has the same costs.
  *
  * <p>A scenario has two to four nodes with services, clones, shards, a primary or a job. Promotion
  * scores may be equal, 0 or absent. The possible incidents are:
