@@ -35,14 +35,15 @@ import org.jspecify.annotations.Nullable;
  * What an application sees of its node, both in production and in a test cluster. A subclass adds
  * the threads, the waiting and the closing.
  *
- * <p>The node keeps what the application has told it, and gives that to each {@link AbstractRun}.
- * For example, {@link #attribute} checks an attribute, keeps it, and posts it to the current run.
- * If the node leaves and starts again, the new run gets the attribute before it begins.
+ * <p>The node keeps what the application has told it, and gives that to each {@link
+ * AbstractMembership}. For example, {@link #attribute} checks an attribute, keeps it, and posts it
+ * to the current membership. If the node leaves and starts again, the new membership gets the
+ * attribute before it begins.
  *
- * @param <R> the type of the runs
+ * @param <M> the type of the memberships
  */
 @ToolApi
-public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
+public abstract class AbstractNode<M extends AbstractMembership> implements HaNode {
   private static final int MAX_ATTRIBUTES = 100;
 
   protected final NodeResources resources;
@@ -58,7 +59,7 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
   /** A field, so that {@link #isActive} allocates nothing. */
   private final Consumer<ClusterEvent> publisher = this::publish;
 
-  private volatile @Nullable R run;
+  private volatile @Nullable M membership;
 
   /** Creates a node that is not started. Its store has transactions, or has not. */
   protected AbstractNode(
@@ -84,8 +85,8 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
     return false;
   }
 
-  /** Creates a run that has these resources, and has not begun. */
-  protected abstract R newRun(List<Resource> initial);
+  /** Creates a membership that has these resources, and has not begun. */
+  protected abstract M newMembership(List<Resource> initial);
 
   /** Makes a change of the node while no other thread makes one. */
   protected abstract <T> T exclusively(Supplier<T> change);
@@ -96,7 +97,9 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
   /** Has {@link ActiveResources#tell} called on the listeners' thread. */
   protected abstract void tellSoon();
 
-  /** Reads the cluster's store. Throws an {@link IllegalStateException} if there is no run. */
+  /**
+   * Reads the cluster's store. Throws an {@link IllegalStateException} if there is no membership.
+   */
   protected abstract ClusterView readCluster();
 
   @Override
@@ -109,15 +112,15 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
     started();
   }
 
-  /** Returns the current run, and begins one if there is none. */
-  protected final R started() {
+  /** Returns the current membership, and begins one if there is none. */
+  protected final M started() {
     return exclusively(
         () -> {
           requireOpen();
-          R current = run;
+          M current = membership;
           if (current == null) {
-            current = newRun(List.copyOf(resources.all()));
-            run = current;
+            current = newMembership(List.copyOf(resources.all()));
+            membership = current;
             resources.turnedOff().forEach(current::add);
             attributes.forEach(current::setAttribute);
             current.begin();
@@ -138,12 +141,12 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
     change(
         () -> {
           requireOpen();
-          if (run != null) {
-            run.admit(resource);
+          if (membership != null) {
+            membership.admit(resource);
           }
           resources.addAll(added);
-          if (run != null) {
-            added.forEach(run::add);
+          if (membership != null) {
+            added.forEach(membership::add);
           }
         });
     observers.resourcesChanged(added.stream().map(Resource::id).toList(), this::definition);
@@ -155,8 +158,8 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
         exclusively(
             () -> {
               List<String> ids = resources.remove(resource);
-              if (run != null) {
-                ids.forEach(run::remove);
+              if (membership != null) {
+                ids.forEach(membership::remove);
               }
               return ids;
             });
@@ -187,8 +190,8 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
           } else {
             attributes.put(key, value);
           }
-          if (run != null) {
-            run.setAttribute(key, value.isEmpty() ? null : value);
+          if (membership != null) {
+            membership.setAttribute(key, value.isEmpty() ? null : value);
           }
         });
   }
@@ -210,7 +213,7 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
       return resource;
     }
     // Before the start, a framework may not have added the resources yet.
-    if (run != null && !hostsAgents()) {
+    if (membership != null && !hostsAgents()) {
       resources.warnIfUnknown(resource, publisher);
     }
     return resources.resolve(resource);
@@ -228,19 +231,19 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
 
   @Override
   public Optional<ActiveInstance> locate(String resource) {
-    R current = run;
+    M current = membership;
     return current == null ? Optional.empty() : current.locator().findFirst(resource);
   }
 
   @Override
   public List<ActiveInstance> locateAll(String resource) {
-    R current = run;
+    M current = membership;
     return current == null ? List.of() : current.locator().find(resource);
   }
 
   @Override
   public Optional<ShardOwner> ownerOf(String resource, String key) {
-    R current = run;
+    M current = membership;
     return current == null ? Optional.empty() : current.locator().ownerOf(resource, key);
   }
 
@@ -251,7 +254,7 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
 
   @Override
   public Optional<String> joinProblem() {
-    return Optional.ofNullable(run).map(current -> current.joinProblem);
+    return Optional.ofNullable(membership).map(current -> current.joinProblem);
   }
 
   @Override
@@ -274,20 +277,22 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
     active.add(resources.resolve(resource), Objects.requireNonNull(listener, "listener"));
   }
 
-  /** Returns the current run, or null if the node is not started. */
-  protected final @Nullable R run() {
-    return run;
+  /** Returns the current membership, or null if the node is not started. */
+  protected final @Nullable M membership() {
+    return membership;
   }
 
   /** Returns what the node knows, or null if it is not started. */
   protected final @Nullable LocalView view() {
-    R current = run;
+    M current = membership;
     return current == null ? null : current.known;
   }
 
-  /** Forgets the run that has ended. Call this only while no other thread changes the node. */
-  protected final void forgetRun() {
-    run = null;
+  /**
+   * Forgets the membership that has ended. Call this only while no other thread changes the node.
+   */
+  protected final void forgetMembership() {
+    membership = null;
   }
 
   /** Refuses starts, resources and attributes from now on. Returns true only for the first call. */
@@ -295,7 +300,7 @@ public abstract class AbstractNode<R extends AbstractRun> implements HaNode {
     return closing.compareAndSet(false, true);
   }
 
-  /** Returns the refusal of a call that needs a run. */
+  /** Returns the refusal of a call that needs a membership. */
   protected final IllegalStateException notStarted() {
     return new IllegalStateException(name + " is not started: call start() or join() first");
   }

@@ -27,8 +27,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The node of production. It creates a {@link NodeRun} each time it is started. */
-final class RuntimeNode extends AbstractNode<NodeRun> {
+/** The node of production. It creates a {@link NodeMembership} each time it is started. */
+final class RuntimeNode extends AbstractNode<NodeMembership> {
   private static final SafeLog LOG = new SafeLog(RuntimeNode.class);
 
   /** Added to the sum of all timeouts when the node waits for its own end. */
@@ -83,10 +83,10 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
   }
 
   @Override
-  protected NodeRun newRun(List<Resource> initial) {
+  protected NodeMembership newMembership(List<Resource> initial) {
     addHook();
     events.start();
-    return new NodeRun(this, settings, initial, this::scheduled, this::ended);
+    return new NodeMembership(this, settings, initial, this::scheduled, this::ended);
   }
 
   @Override
@@ -123,12 +123,12 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
 
   @Override
   public Optional<String> connectionProblem() {
-    return Optional.ofNullable(run()).map(NodeRun::connectionProblem);
+    return Optional.ofNullable(membership()).map(NodeMembership::connectionProblem);
   }
 
   @Override
   public Optional<ClusterStatus> recentStatus() {
-    return Optional.ofNullable(run())
+    return Optional.ofNullable(membership())
         .flatMap(current -> recent.get(view(), current.stack(), current::leaseTimes));
   }
 
@@ -152,7 +152,7 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
 
   @Override
   public CompletionStage<Void> leave() {
-    NodeRun leaving = current();
+    NodeMembership leaving = current();
     if (leaving == null) {
       return CompletableFuture.completedFuture(null);
     }
@@ -163,7 +163,7 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
   @Override
   public void close() {
     closeSoon();
-    NodeRun ending = current();
+    NodeMembership ending = current();
     if (!events.isCurrent() && (ending == null || !ending.isCallback())) {
       awaitClosed();
     }
@@ -176,7 +176,7 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
 
   @Override
   protected ClusterView readCluster() {
-    NodeRun reading = current();
+    NodeMembership reading = current();
     if (reading == null) {
       throw notRunning();
     }
@@ -194,12 +194,14 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
     }
   }
 
-  /** Called when a run has ended. If the application did not ask for that, the node closes. */
+  /**
+   * Called when a membership has ended. If the application did not ask for that, the node closes.
+   */
   private void ended(@Nullable HaException cause) {
     lock.lock();
     try {
       failure = cause;
-      forgetRun();
+      forgetMembership();
     } finally {
       lock.unlock();
     }
@@ -223,7 +225,7 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
 
   /** Closes everything, on a thread of its own, so that any thread may call {@link #close}. */
   private void end() {
-    NodeRun ending = current();
+    NodeMembership ending = current();
     try {
       if (ending != null && !closed.isDone()) {
         ending.leave(isJvmEnding() ? "the JVM is ending" : "close was called");
@@ -296,10 +298,10 @@ final class RuntimeNode extends AbstractNode<NodeRun> {
         .plus(GRACE);
   }
 
-  private @Nullable NodeRun current() {
+  private @Nullable NodeMembership current() {
     lock.lock();
     try {
-      return run();
+      return membership();
     } finally {
       lock.unlock();
     }

@@ -16,7 +16,7 @@ final class DeviceCaller implements Fencer {
   private final Map<String, FencingDevice> devices;
   private final Executor threads;
   private final World world;
-  private final NodeLife.Surroundings surroundings;
+  private final TestMembership.Surroundings surroundings;
 
   /** The calls without an answer, each with whether its device splits a slow reboot. */
   private final Map<FencingCall, Boolean> open = new ConcurrentHashMap<>();
@@ -25,7 +25,7 @@ final class DeviceCaller implements Fencer {
       Map<String, FencingDevice> devices,
       Executor threads,
       World world,
-      NodeLife.Surroundings surroundings) {
+      TestMembership.Surroundings surroundings) {
     this.surroundings = surroundings;
     this.devices = devices;
     this.threads = threads;

@@ -67,7 +67,7 @@ public final class TestCluster implements AutoCloseable {
   private final List<TestNode> former = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
   private final Set<FailingMonitor> failingMonitors = ConcurrentHashMap.newKeySet();
-  private final AtomicInteger lives = new AtomicInteger();
+  private final AtomicInteger memberships = new AtomicInteger();
   private final Map<String, Consumer<? super NodeBuilder<?>>> releases = new HashMap<>();
   private final PeerNetwork peers = new PeerNetwork((from, to) -> List.of(0L));
   private final Map<String, String> stopped = new HashMap<>();
@@ -77,7 +77,7 @@ public final class TestCluster implements AutoCloseable {
   /** A monitor that is to fail once, on a node or else on any node. */
   private record FailingMonitor(String service, @Nullable String node) {}
 
-  private final class Surroundings implements NodeLife.Surroundings {
+  private final class Surroundings implements TestMembership.Surroundings {
     @Override
     public ServiceRecord record() {
       return record;
@@ -112,9 +112,9 @@ public final class TestCluster implements AutoCloseable {
     @Override
     public void switchOff(String node, String device) {
       TestNode fenced = nodes.get(node);
-      NodeLife life = fenced == null ? null : fenced.life();
-      if (life != null) {
-        life.die("switched off by " + device);
+      TestMembership membership = fenced == null ? null : fenced.currentMembership();
+      if (membership != null) {
+        membership.die("switched off by " + device);
       }
     }
   }
@@ -181,7 +181,11 @@ public final class TestCluster implements AutoCloseable {
     builder.cluster(NAME).node(name);
     TestNode created =
         new TestNode(
-            world, new Surroundings(), NodeSetup.of(builder), threads, lives::incrementAndGet);
+            world,
+            new Surroundings(),
+            NodeSetup.of(builder),
+            threads,
+            memberships::incrementAndGet);
     nodes.put(name, created);
     releases.put(name, release);
     return created;
@@ -235,12 +239,12 @@ public final class TestCluster implements AutoCloseable {
     return node;
   }
 
-  private NodeLife living(String name) {
-    NodeLife life = known(name).life();
-    if (life == null) {
+  private TestMembership living(String name) {
+    TestMembership membership = known(name).currentMembership();
+    if (membership == null) {
       throw new IllegalStateException(name + " does not run: call restart first");
     }
-    return life;
+    return membership;
   }
 
   /**
@@ -252,8 +256,8 @@ public final class TestCluster implements AutoCloseable {
    * called, so that they release what they hold.
    */
   public void crash(String node) {
-    NodeLife life = living(node);
-    act(() -> life.die("killed by the test"));
+    TestMembership membership = living(node);
+    act(() -> membership.die("killed by the test"));
   }
 
   private void act(Runnable action) {
@@ -275,7 +279,7 @@ public final class TestCluster implements AutoCloseable {
    */
   public void restart(String node, Consumer<? super NodeBuilder<?>> release) {
     TestNode last = known(node);
-    if (last.life() != null) {
+    if (last.currentMembership() != null) {
       throw new IllegalStateException(node + " runs: crash it first, or let it leave");
     }
     former.add(last);
@@ -455,7 +459,7 @@ public final class TestCluster implements AutoCloseable {
   /** Returns the nodes on which a service is active now. */
   public List<String> activeOn(String service) {
     return nodes.values().stream()
-        .filter(node -> node.life() != null && node.find(service).isPresent())
+        .filter(node -> node.currentMembership() != null && node.find(service).isPresent())
         .map(TestNode::name)
         .toList();
   }
@@ -537,8 +541,8 @@ public final class TestCluster implements AutoCloseable {
 
   private boolean awaitsRun() {
     return nodes.values().stream()
-        .map(TestNode::life)
-        .anyMatch(life -> life != null && life.awaitsRun());
+        .map(TestNode::currentMembership)
+        .anyMatch(membership -> membership != null && membership.awaitsRun());
   }
 
   private boolean run(Duration atMost, BooleanSupplier until) {
@@ -630,24 +634,24 @@ public final class TestCluster implements AutoCloseable {
     }
     closed = true;
     try {
-      List<NodeLife> leaving = new ArrayList<>();
+      List<TestMembership> leaving = new ArrayList<>();
       for (TestNode node : nodes.values()) {
-        NodeLife life = node.life();
-        if (life != null) {
-          leaving.add(life);
+        TestMembership membership = node.currentMembership();
+        if (membership != null) {
+          leaving.add(membership);
         }
         former.add(node);
       }
       world.call(
           () -> {
-            for (NodeLife life : leaving) {
-              life.resume();
-              life.reconnect();
-              life.leave("the test is over");
+            for (TestMembership membership : leaving) {
+              membership.resume();
+              membership.reconnect();
+              membership.leave("the test is over");
             }
             return true;
           });
-      world.run(world.maxWait(), () -> leaving.stream().allMatch(NodeLife::isOver));
+      world.run(world.maxWait(), () -> leaving.stream().allMatch(TestMembership::isOver));
       former.forEach(TestNode::cleanUp);
     } finally {
       world.close();

@@ -33,11 +33,11 @@ import org.slf4j.LoggerFactory;
  * A node of a test as its application sees it. It stands for one JVM: when that is killed, the
  * object is of no more use. Methods that wait let time pass if the test calls them.
  */
-final class TestNode extends AbstractNode<NodeLife> {
+final class TestNode extends AbstractNode<TestMembership> {
   private static final Logger LOG = LoggerFactory.getLogger(TestNode.class);
 
   private final World world;
-  private final NodeLife.Surroundings surroundings;
+  private final TestMembership.Surroundings surroundings;
   private final NodeSetup setup;
   private final ServiceThreads threads;
   private final IntSupplier numbers;
@@ -49,18 +49,18 @@ final class TestNode extends AbstractNode<NodeLife> {
   /** Whether there is anybody to tell, which costs a change of threads. */
   private volatile boolean listened;
 
-  /** The newest life, even if it is over. */
-  private volatile @Nullable NodeLife last;
+  /** The newest membership, even if it is over. */
+  private volatile @Nullable TestMembership last;
 
   /**
    * Creates a node that is not started.
    *
    * @param threads call the services
-   * @param numbers counts the lives of all nodes
+   * @param numbers counts the memberships of all nodes
    */
   TestNode(
       World world,
-      NodeLife.Surroundings surroundings,
+      TestMembership.Surroundings surroundings,
       NodeSetup setup,
       ServiceThreads threads,
       IntSupplier numbers) {
@@ -81,8 +81,8 @@ final class TestNode extends AbstractNode<NodeLife> {
   }
 
   /** Returns its stay in the cluster, or null if it is not started or is gone. */
-  @Nullable NodeLife life() {
-    return run();
+  @Nullable TestMembership currentMembership() {
+    return membership();
   }
 
   /** Stops what is left of its services after the end of the node. */
@@ -94,9 +94,9 @@ final class TestNode extends AbstractNode<NodeLife> {
   }
 
   @Override
-  protected NodeLife newRun(List<Resource> initial) {
+  protected TestMembership newMembership(List<Resource> initial) {
     last =
-        new NodeLife(
+        new TestMembership(
             this,
             world,
             surroundings,
@@ -104,7 +104,7 @@ final class TestNode extends AbstractNode<NodeLife> {
             initial,
             numbers.getAsInt(),
             threads,
-            this::forgetRun);
+            this::forgetMembership);
     return last;
   }
 
@@ -120,7 +120,7 @@ final class TestNode extends AbstractNode<NodeLife> {
 
   @Override
   public void join() {
-    NodeLife joining = started();
+    TestMembership joining = started();
     if (!world.run(world.maxWait(), joining::isJoined)) {
       throw new JoinException(name(), joining.joinFailureReason());
     }
@@ -155,7 +155,7 @@ final class TestNode extends AbstractNode<NodeLife> {
   }
 
   private void requireStarted() {
-    if (life() == null) {
+    if (currentMembership() == null) {
       throw notStarted();
     }
   }
@@ -184,7 +184,7 @@ final class TestNode extends AbstractNode<NodeLife> {
   }
 
   private CompletionStage<Void> leave(String reason) {
-    NodeLife leaving = life();
+    TestMembership leaving = currentMembership();
     if (leaving == null) {
       return CompletableFuture.completedFuture(null);
     }
@@ -225,7 +225,7 @@ final class TestNode extends AbstractNode<NodeLife> {
     if (listened && telling.compareAndSet(false, true)) {
       world.soon(
           () -> {
-            if (life() == null) {
+            if (currentMembership() == null) {
               telling.set(false);
             } else {
               threads.execute(this::tell);

@@ -17,7 +17,7 @@ final class WatchedAgent implements ResourceAgent {
       "name the services that must not: assertAtMostOneActive(\"ledger\")";
 
   private final Resource resource;
-  private final NodeLife life;
+  private final TestMembership membership;
   private final ServiceRecord record;
   private final ResourceAgent agent;
   private volatile ServiceRecord.@Nullable Run started;
@@ -26,9 +26,9 @@ final class WatchedAgent implements ResourceAgent {
   private volatile @Nullable Activation ofStart;
   private volatile @Nullable Activation ofPromotion;
 
-  WatchedAgent(Resource resource, NodeLife life, ServiceRecord record) {
+  WatchedAgent(Resource resource, TestMembership membership, ServiceRecord record) {
     this.resource = resource;
-    this.life = life;
+    this.membership = membership;
     this.record = record;
     this.agent = resource.newAgent();
   }
@@ -47,7 +47,7 @@ final class WatchedAgent implements ResourceAgent {
         ofStart,
         () -> {
           end();
-          life.stopped(this);
+          membership.stopped(this);
         });
   }
 
@@ -77,7 +77,8 @@ final class WatchedAgent implements ResourceAgent {
                 + promotion.max()
                 + " primaries. If it should, "
                 + NAME_THEM;
-    promoted = record.begin(new ServiceRecord.Subject(resource.id(), false), life.node(), design);
+    promoted =
+        record.begin(new ServiceRecord.Subject(resource.id(), false), membership.node(), design);
     ofPromotion = activation;
     agent.promote(activation);
   }
@@ -91,8 +92,8 @@ final class WatchedAgent implements ResourceAgent {
 
   @Override
   public boolean monitor() throws Exception {
-    if (life.failsMonitor(resource.id())) {
-      record.say(life.node() + ": the test lets the monitor of " + resource.id() + " fail");
+    if (membership.failsMonitor(resource.id())) {
+      record.say(membership.node() + ": the test lets the monitor of " + resource.id() + " fail");
       return false;
     }
     return agent.monitor();
@@ -131,11 +132,11 @@ final class WatchedAgent implements ResourceAgent {
 
   private void begin(Activation activation) {
     ofStart = activation;
-    life.started(this);
+    membership.started(this);
     boolean promotable = resource.definition().isPromotable();
     if (activation.declaredInstances().isPresent()) {
       String name = InstanceName.of(resource.id(), activation.instance());
-      started = record.begin(new ServiceRecord.Subject(name, promotable), life.node(), null);
+      started = record.begin(new ServiceRecord.Subject(name, promotable), membership.node(), null);
     } else if (!promotable) {
       String design =
           resource.definition().cloning() == null
@@ -143,7 +144,8 @@ final class WatchedAgent implements ResourceAgent {
               : resource.id()
                   + " is a clone, which runs on several nodes at once. If it should, "
                   + NAME_THEM;
-      started = record.begin(new ServiceRecord.Subject(resource.id(), false), life.node(), design);
+      started =
+          record.begin(new ServiceRecord.Subject(resource.id(), false), membership.node(), design);
     }
   }
 

@@ -132,7 +132,7 @@ final class StageCluster implements AutoCloseable {
   @Override
   public void close() {
     for (String node : cluster.nodes()) {
-      if (!attempts.isEmpty() && ((TestNode) cluster.node(node)).life() != null) {
+      if (!attempts.isEmpty() && ((TestNode) cluster.node(node)).currentMembership() != null) {
         cluster.crash(node);
       }
     }

@@ -45,11 +45,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a node, from its start until it has left the cluster. It owns the loop, the threads
- * and the connection to the store, and closes them when it ends.
+ * One membership of a node in the cluster, from its start until it has left. It owns the loop, the
+ * threads and the connection to the store, and closes them when it ends.
  */
-final class NodeRun extends AbstractRun {
-  private static final SafeLog LOG = new SafeLog(NodeRun.class);
+final class NodeMembership extends AbstractMembership {
+  private static final SafeLog LOG = new SafeLog(NodeMembership.class);
   private static final Duration KEEP_IDLE_THREADS = Duration.ofSeconds(30);
 
   /** How often a waiting join looks whether the node has announced another wait. */
@@ -80,7 +80,7 @@ final class NodeRun extends AbstractRun {
   private final AgentRequests agentRequests;
   private final SeenRenewals renewals = new SeenRenewals();
 
-  /** The thread that ends this run. */
+  /** The thread that ends this membership. */
   private final AtomicReference<@Nullable Thread> ending = new AtomicReference<>();
 
   /** Completes when everything has stopped but what ends with the JVM. */
@@ -96,13 +96,13 @@ final class NodeRun extends AbstractRun {
   private boolean endReported;
 
   /**
-   * Creates a run; {@link #begin} starts it.
+   * Creates a membership; {@link #begin} starts it.
    *
    * @param runs receives each decision of the scheduler, on the loop's thread
-   * @param onEnd called when the run has ended, with the cause if the application did not ask for
-   *     it
+   * @param onEnd called when the membership has ended, with the cause if the application did not
+   *     ask for it
    */
-  NodeRun(
+  NodeMembership(
       RuntimeNode owner,
       RuntimeSettings settings,
       List<Resource> resources,
@@ -110,7 +110,7 @@ final class NodeRun extends AbstractRun {
       Consumer<@Nullable HaException> onEnd) {
     super(owner, settings.clock());
     this.layer = settings.layers().get();
-    if (settings.agents().everything() || resources.stream().anyMatch(NodeRun::hasAgent)) {
+    if (settings.agents().everything() || resources.stream().anyMatch(NodeMembership::hasAgent)) {
       layer.admitAgents();
     }
     ControllerOptions options = settings.controllerOptions(resources);
@@ -316,7 +316,8 @@ final class NodeRun extends AbstractRun {
   }
 
   /**
-   * Returns whether the calling thread runs a callback of this run, and therefore must not wait.
+   * Returns whether the calling thread runs a callback of this membership, and therefore must not
+   * wait.
    */
   boolean isCallback() {
     return threads.isCurrent() || deviceCalls.isCurrent() || thread.isCurrent();
@@ -363,8 +364,9 @@ final class NodeRun extends AbstractRun {
   }
 
   /**
-   * Waits until the run has ended, or until only the end of the JVM can end it. After the timeout,
-   * halts the JVM if resources are still active. A standalone node goes on leaving instead.
+   * Waits until the membership has ended, or until only the end of the JVM can end it. After the
+   * timeout, halts the JVM if resources are still active. A standalone node goes on leaving
+   * instead.
    */
   void awaitEnded(Duration timeout) {
     long until = settings.clock().nanoTime() + timeout.toNanos();
@@ -390,7 +392,7 @@ final class NodeRun extends AbstractRun {
       }
       end(new HaException(settings.node() + " did not leave within " + Durations.format(timeout)));
     } catch (ExecutionException e) {
-      // The run has ended; its callback has received the cause.
+      // The membership has ended; its callback has received the cause.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -405,7 +407,7 @@ final class NodeRun extends AbstractRun {
     }
   }
 
-  /** Ends a run that failed to leave. Halts the JVM if resources are still active. */
+  /** Ends a membership that failed to leave. Halts the JVM if resources are still active. */
   void abort(Throwable cause) {
     // First, so that nothing starts after the check.
     thread.stop();

@@ -10,7 +10,7 @@ import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.controller.state.DecisionRequests;
 import io.pacekeeper.core.fencing.DeviceActions;
 import io.pacekeeper.core.scheduler.Scheduler;
-import io.pacekeeper.runtime.AbstractRun;
+import io.pacekeeper.runtime.AbstractMembership;
 import io.pacekeeper.runtime.IllegalTransitions;
 import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.NodeLoop;
@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * One stay of a node in the cluster, from its start until it leaves or is killed: the controller of
  * the production runtime, in the time of the test. Its methods are called on the nodes' thread.
  */
-final class NodeLife extends AbstractRun {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeLife.class);
+final class TestMembership extends AbstractMembership {
+  private static final Logger LOG = LoggerFactory.getLogger(TestMembership.class);
 
   /** How long a node thinks about what it hears. */
   private static final long STEP_NANOS = 10_000;
@@ -86,13 +86,13 @@ final class NodeLife extends AbstractRun {
   private long wakeDue = Long.MAX_VALUE;
 
   /**
-   * Creates the life of a node.
+   * Creates the membership of a node.
    *
-   * @param number how many lives nodes had before
+   * @param number how many memberships nodes had before
    * @param threads call the services
    * @param onEnd called when the node has left or is dead
    */
-  NodeLife(
+  TestMembership(
       TestNode owner,
       World world,
       Surroundings surroundings,

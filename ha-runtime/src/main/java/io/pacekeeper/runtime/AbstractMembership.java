@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * adds the controller, its threads and the connection to the store.
  */
 @ToolApi
-public abstract class AbstractRun {
+public abstract class AbstractMembership {
   static final String NO_CONNECTION = "it has no connection to the cluster's store";
 
   protected final ActiveResources active;
@@ -33,7 +33,7 @@ public abstract class AbstractRun {
 
   private final AbstractNode<?> owner;
 
-  protected AbstractRun(AbstractNode<?> owner, Clock clock) {
+  protected AbstractMembership(AbstractNode<?> owner, Clock clock) {
     this.owner = owner;
     this.active = owner.active;
     this.observers = owner.observers;
