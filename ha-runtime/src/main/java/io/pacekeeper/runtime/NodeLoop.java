@@ -221,8 +221,8 @@ public final class NodeLoop {
   void perform(Effect effect, Moment begun) {
     if (effect instanceof Effect.ToLayer toLayer) {
       handlers.layer().execute(toLayer);
-    } else if (effect instanceof Effect.RunOperation run) {
-      handlers.operations().run(run, this::post);
+    } else if (effect instanceof Effect.RunOperation call) {
+      handlers.operations().run(call, this::post);
     } else if (effect instanceof Effect.InterruptOperation interrupt) {
       handlers.operations().interrupt(interrupt);
     } else if (effect instanceof Effect.GiveUpMonitor hung) {

@@ -125,9 +125,9 @@ final class MeasuredCluster {
     for (Effect effect : effects) {
       if (effect instanceof Effect.Commit) {
         writes++;
-      } else if (effect instanceof Effect.RunOperation run
-          && run.operation() != Operation.MONITOR) {
-        running.merge(node, run.operation() == Operation.START ? 1 : -1, Integer::sum);
+      } else if (effect instanceof Effect.RunOperation call
+          && call.operation() != Operation.MONITOR) {
+        running.merge(node, call.operation() == Operation.START ? 1 : -1, Integer::sum);
         incomplete = active() != resources;
       }
     }

@@ -123,9 +123,9 @@ abstract class OperationRunnerFixture {
   }
 
   long run(Operation operation, String resource, long token) {
-    Effect.RunOperation run = operation(operation, resource, token);
-    runner.run(run, mailbox::add);
-    return run.id();
+    Effect.RunOperation call = operation(operation, resource, token);
+    runner.run(call, mailbox::add);
+    return call.id();
   }
 
   Input answer(Effect.RunOperation operation) throws InterruptedException {

@@ -212,8 +212,8 @@ public final class MemoryCluster {
       actor.inbox.add(new Input.ReadDone(read.request(), documents));
     } else if (effect instanceof Effect.Watch watch) {
       actor.interest = watch.interest();
-    } else if (effect instanceof Effect.RunOperation run) {
-      actor.inbox.add(new Input.OperationReturned(run.id(), null));
+    } else if (effect instanceof Effect.RunOperation call) {
+      actor.inbox.add(new Input.OperationReturned(call.id(), null));
     } else if (effect instanceof Effect.AskThreads ask) {
       actor.inbox.add(new Input.ThreadsAnswered(ask.question()));
     } else if (effect instanceof Effect.Decide request) {

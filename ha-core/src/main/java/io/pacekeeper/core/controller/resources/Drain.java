@@ -71,8 +71,8 @@ public record Drain(
   }
 
   private static boolean isLeftAlone(LocalResource service, Conditions given) {
-    LocalResource.Run run = service.run();
-    if (run != null && run.callback() instanceof Callback.Probe) {
+    LocalResource.Call call = service.call();
+    if (call != null && call.callback() instanceof Callback.Probe) {
       return false; // A stop would interrupt the probe, and the node would leave without a proof.
     }
     ResourceDefinition definition = given.definition(service);

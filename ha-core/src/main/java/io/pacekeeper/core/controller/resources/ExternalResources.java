@@ -183,7 +183,7 @@ public final class ExternalResources {
   void advance(Moment now, Conditions given) {
     for (ResourceDefinition definition : watched()) {
       for (LocalResource service : instances(definition)) {
-        if (service.run() == null) {
+        if (service.call() == null) {
           update(service, definition, now, given);
         }
       }

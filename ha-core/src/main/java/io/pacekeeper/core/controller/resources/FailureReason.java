@@ -26,12 +26,12 @@ record FailureReason(String text, boolean timedOut) {
    * Returns the reason for an operation that has timed out. Except for a health check (monitor),
    * the text also says where the timeout is configured.
    */
-  static FailureReason timeout(LocalResource.Run run, ResourceDefinition resource) {
-    FailureReason late = timeout(Duration.ofNanos(run.deadlineNanos() - run.begunNanos()));
-    if (run.operation() == Operation.MONITOR) {
+  static FailureReason timeout(LocalResource.Call call, ResourceDefinition resource) {
+    FailureReason late = timeout(Duration.ofNanos(call.deadlineNanos() - call.begunNanos()));
+    if (call.operation() == Operation.MONITOR) {
       return late;
     }
-    String name = run.operation().name();
+    String name = call.operation().name();
     return late.plus(
         resource.agent() == null
             ? " (the timeout of @%s, or of the builder)"

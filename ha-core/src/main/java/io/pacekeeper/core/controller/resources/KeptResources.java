@@ -102,7 +102,7 @@ public final class KeptResources {
         && service.probes.isExternal()
         && service.orders.stopReason() == null
         && service.orders.demoteReason() == null
-        && (service.phase() != Phase.BLOCKED || service.run() == null);
+        && (service.phase() != Phase.BLOCKED || service.call() == null);
   }
 
   /** Returns whether the cluster cannot move a resource away, because a kept one needs it. */
@@ -130,7 +130,7 @@ public final class KeptResources {
     return kept.isEmpty()
         ? List.of()
         : table.services.values().stream()
-            .filter(one -> one.isPossiblyActive() && one.run() == null && contains(one))
+            .filter(one -> one.isPossiblyActive() && one.call() == null && contains(one))
             .toList();
   }
 

@@ -194,11 +194,11 @@ final class LocalResourceTable {
     boolean before = overtime;
     overtime = false;
     for (LocalResource service : running.values()) {
-      LocalResource.Run run = service.run();
+      LocalResource.Call call = service.call();
       overtime |=
-          run != null
+          call != null
               && service.isChanging()
-              && run.deadlineNanos() - run.begunNanos()
+              && call.deadlineNanos() - call.begunNanos()
                   > OrderTime.of(inForce.get(service.resource)).toNanos();
     }
     changed |= overtime != before;
@@ -265,7 +265,7 @@ final class LocalResourceTable {
     long id = effect.id();
     Operation operation = effect.operation();
     service.begin(
-        new LocalResource.Run(
+        new LocalResource.Call(
             id,
             operation,
             check,
@@ -316,12 +316,12 @@ final class LocalResourceTable {
   @Nullable LocalResource returned(long id) {
     hungMonitors.returned(id);
     LocalResource service = running.remove(id);
-    LocalResource.Run run = service == null ? null : service.run();
-    if (service == null || run == null) {
+    LocalResource.Call call = service == null ? null : service.call();
+    if (service == null || call == null) {
       return null;
     }
-    if (!(run.callback() instanceof Callback.LongStop)) {
-      lane(run.operation()).leave(service.resource);
+    if (!(call.callback() instanceof Callback.LongStop)) {
+      lane(call.operation()).leave(service.resource);
     }
     return service;
   }
@@ -361,12 +361,12 @@ final class LocalResourceTable {
   long wakeAtNanos(LocalResources.Conditions given) {
     long wake = Long.MAX_VALUE;
     for (LocalResource service : running.values()) {
-      LocalResource.Run run = service.run();
-      if (run == null || service.phase() == Phase.BLOCKED || service.exits()) {
+      LocalResource.Call call = service.call();
+      if (call == null || service.phase() == Phase.BLOCKED || service.exits()) {
         continue;
       }
       if (!service.isOverdue() && !service.isProlonged()) {
-        wake = WakeTimes.earlier(wake, run.deadlineNanos());
+        wake = WakeTimes.earlier(wake, call.deadlineNanos());
       }
       wake = WakeTimes.earlier(wake, waitsUntilNanos(service, given));
     }

@@ -77,7 +77,7 @@ final class ManualOperations {
     List<String> open = new ArrayList<>();
     for (LocalResource service : selected(resource)) {
       boolean blocked = service.phase() == Phase.BLOCKED;
-      if (blocked && service.run() != null) {
+      if (blocked && service.call() != null) {
         hanging.add(service.id);
         continue;
       }
@@ -177,7 +177,7 @@ final class ManualOperations {
       LocalResources.Conditions given) {
     List<LocalResource> active =
         selected(resource).stream()
-            .filter(one -> one.phase() != Phase.STOPPED || one.run() != null)
+            .filter(one -> one.phase() != Phase.STOPPED || one.call() != null)
             .toList();
     if (active.isEmpty()) {
       return new Result(operation.equals("monitor"), resource + " is not active here");
@@ -232,7 +232,7 @@ final class ManualOperations {
       @Nullable Callback instead,
       Moment now,
       LocalResources.Conditions given) {
-    if (service.run() != null || service.isToEnd()) {
+    if (service.call() != null || service.isToEnd()) {
       return new Result(
           false, "an operation of " + service.id + " is running; try again when it is done");
     }

@@ -138,7 +138,7 @@ final class Notifier {
     }
     Callback.Notify next = receiver.queue.peek();
     if (next != null
-        && service.run() == null
+        && service.call() == null
         && given.mayBegin()
         && table.hasRoomFor(Operation.MONITOR)) {
       table.run(

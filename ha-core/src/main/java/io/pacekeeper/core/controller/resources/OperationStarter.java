@@ -69,7 +69,7 @@ final class OperationStarter {
     }
     beginMonitors(now, given);
     for (LocalResource service : attention) {
-      if (service.run() == null && !service.isOutstanding()) {
+      if (service.call() == null && !service.isOutstanding()) {
         table.busy.remove(service.id);
       }
     }
@@ -110,35 +110,35 @@ final class OperationStarter {
   }
 
   private void expire(LocalResource service, Moment now, Conditions given) {
-    LocalResource.Run run = service.run();
-    if (run == null || service.phase() == Phase.BLOCKED || service.exits()) {
+    LocalResource.Call call = service.call();
+    if (call == null || service.phase() == Phase.BLOCKED || service.exits()) {
       return;
     }
-    boolean late = now.nanos() - run.deadlineNanos() >= 0;
+    boolean late = now.nanos() - call.deadlineNanos() >= 0;
     Duration stopTimeout = given.definition(service).stop().timeout();
-    if (run.operation() == Operation.STOP) {
+    if (call.operation() == Operation.STOP) {
       if (late && !table.jobs.prolongs(service, given)) {
-        table.out.add(new Effect.InterruptOperation(run.id()));
+        table.out.add(new Effect.InterruptOperation(call.id()));
         results.stopFailed(service, FailureReason.timeout(stopTimeout), now, given);
       }
       return;
     }
     if (late && !service.isOverdue()) {
       service.timeOut(now);
-      table.out.add(interruption(run, stopTimeout));
-      if (run.operation() == Operation.MONITOR) {
-        monitorIsLate(service, run, now, given);
+      table.out.add(interruption(call, stopTimeout));
+      if (call.operation() == Operation.MONITOR) {
+        monitorIsLate(service, call, now, given);
       }
     }
     long until = table.waitsUntilNanos(service, given);
     if (until != Long.MAX_VALUE && now.nanos() - until >= 0) {
-      results.doesNotReturn(service, run, now, given);
+      results.doesNotReturn(service, call, now, given);
     }
   }
 
   private void monitorIsLate(
-      LocalResource service, LocalResource.Run run, Moment now, Conditions given) {
-    Check check = run.check();
+      LocalResource service, LocalResource.Call call, Moment now, Conditions given) {
+    Check check = call.check();
     if (check != null && service.phase() == Phase.STARTED && !service.isToEnd()) {
       MonitorDefinition monitor = check.definition();
       results.monitorFailed(service, monitor, FailureReason.timeout(monitor.timeout()), now, given);
@@ -157,7 +157,7 @@ final class OperationStarter {
         || service.isStopping()) {
       return;
     }
-    if (service.run() != null) {
+    if (service.call() != null) {
       interrupt(service, now, given);
       return;
     }
@@ -200,20 +200,20 @@ final class OperationStarter {
   }
 
   private void interrupt(LocalResource service, Moment now, Conditions given) {
-    LocalResource.Run run = service.run();
-    if (run != null
+    LocalResource.Call call = service.call();
+    if (call != null
         && service.interruptedNanos() == null
         && !service.isDemoting()
         && !service.exits()
         && !service.isHandingOver()) {
       service.interruptToEnd(now);
-      table.out.add(interruption(run, given.definition(service).stop().timeout()));
+      table.out.add(interruption(call, given.definition(service).stop().timeout()));
     }
   }
 
-  private static Effect interruption(LocalResource.Run run, Duration stopTimeout) {
-    boolean begins = run.operation() == Operation.START || run.operation() == Operation.PROMOTE;
-    return new Effect.InterruptOperation(run.id(), begins ? stopTimeout : null);
+  private static Effect interruption(LocalResource.Call call, Duration stopTimeout) {
+    boolean begins = call.operation() == Operation.START || call.operation() == Operation.PROMOTE;
+    return new Effect.InterruptOperation(call.id(), begins ? stopTimeout : null);
   }
 
   /** Does what comes before a stop. Returns whether the stop lacks only a place. */
@@ -221,7 +221,7 @@ final class OperationStarter {
     if (!isStopWanted(service) || service.phase() == Phase.BLOCKED || service.isStopping()) {
       return false;
     }
-    if (service.run() != null) {
+    if (service.call() != null) {
       interrupt(service, now, given);
       return false;
     }
@@ -256,7 +256,7 @@ final class OperationStarter {
   /** Drops a start that is needless. Returns whether a start lacks only a place. */
   private boolean prepareStart(LocalResource service, Moment now, Conditions given) {
     OrderedAction ordered = service.orders.start();
-    if (ordered == null || service.run() != null || service.orders.stop() != null) {
+    if (ordered == null || service.call() != null || service.orders.stop() != null) {
       return false;
     }
     boolean active = service.phase() != Phase.STOPPED && service.orders.stopReason() == null;
@@ -313,7 +313,7 @@ final class OperationStarter {
   private void beginPromote(LocalResource service, Moment now, Conditions given) {
     OrderedAction ordered = service.orders.promote();
     if (ordered == null
-        || service.run() != null
+        || service.call() != null
         || service.orders.start() != null
         || service.isToEnd()) {
       return;
@@ -363,7 +363,7 @@ final class OperationStarter {
       LocalResource service = due.service();
       ResourceDefinition definition = given.definition(service);
       MonitorDefinition monitor = due.monitor().definition();
-      boolean held = service.run() != null || service.isToEnd();
+      boolean held = service.call() != null || service.isToEnd();
       if (held || given.leftAlone().apply(definition)) {
         table.monitors.schedule(service, due.monitor(), now);
         continue;

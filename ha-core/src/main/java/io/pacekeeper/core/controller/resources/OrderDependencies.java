@@ -33,7 +33,7 @@ final class OrderDependencies {
     if (other == null) {
       return after.operation() == Operation.STOP || after.operation() == Operation.DEMOTE;
     }
-    boolean inactive = other.phase() == Phase.STOPPED && other.run() == null;
+    boolean inactive = other.phase() == Phase.STOPPED && other.call() == null;
     // What is still to be stopped has not done the start that others wait for.
     boolean rests = other.phase() == Phase.STARTED && !other.isChanging() && !other.isToStop();
     return switch (after.operation()) {

@@ -366,11 +366,11 @@ final class OwnedCheckpoints {
       return Long.MAX_VALUE;
     }
     long asked = saves.getFirst().askedNanos();
-    LocalResource.Run run = service.run();
-    if (run == null || run.operation() == Operation.MONITOR || service.isProlonged()) {
+    LocalResource.Call call = service.call();
+    if (call == null || call.operation() == Operation.MONITOR || service.isProlonged()) {
       return asked + TIMEOUT_NANOS;
     }
-    long from = asked - run.begunNanos() > 0 ? asked : run.begunNanos();
-    return WakeTimes.earlier(asked + TIMEOUT_NANOS, from + (run.deadlineNanos() - from) / 2);
+    long from = asked - call.begunNanos() > 0 ? asked : call.begunNanos();
+    return WakeTimes.earlier(asked + TIMEOUT_NANOS, from + (call.deadlineNanos() - from) / 2);
   }
 }

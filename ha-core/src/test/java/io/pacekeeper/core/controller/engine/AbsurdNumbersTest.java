@@ -76,9 +76,9 @@ class AbsurdNumbersTest {
                     new ResourceLocation(
                         "l", "small", LocationConstraint.onNode("a", 1), Instant.MAX))));
     Node home = cluster.home("small");
-    home.service = run -> run.operation() == Operation.MONITOR ? "it is ill" : null;
+    home.service = call -> call.operation() == Operation.MONITOR ? "it is ill" : null;
     cluster.pass(Duration.ofSeconds(5));
-    home.service = run -> null;
+    home.service = call -> null;
     cluster.pass(Duration.ofSeconds(20));
 
     assertThat(cluster.nodes.values()).noneMatch(node -> node.dead);

@@ -64,31 +64,31 @@ class AdministratorRequestsTest {
     return new Write("", transaction).touches(Kind.ANSWERS);
   }
 
-  private long runs(Operation operation, List<Effect.RunOperation> runs) {
-    return runs.stream().filter(run -> run.operation() == operation).count();
+  private long runs(Operation operation, List<Effect.RunOperation> calls) {
+    return calls.stream().filter(call -> call.operation() == operation).count();
   }
 
   /** Records what the node runs from now on. */
   private static List<Effect.RunOperation> record(Node node) {
-    List<Effect.RunOperation> runs = new ArrayList<>();
+    List<Effect.RunOperation> calls = new ArrayList<>();
     node.service =
-        run -> {
-          runs.add(run);
+        call -> {
+          calls.add(call);
           return null;
         };
-    return runs;
+    return calls;
   }
 
   @Test
   void aResourceWhoseStartFailedIsStartedAgainAfterACleanup() {
     Node node = cluster.add("n1", Overrides.apply(a, "failure-timeout", "1h"));
-    node.service = run -> run.operation() == Operation.START ? "no disk" : null;
+    node.service = call -> call.operation() == Operation.START ? "no disk" : null;
     node.connect();
     pass(3000);
     assertThat(node.active).isEmpty();
-    List<Effect.RunOperation> runs = record(node);
+    List<Effect.RunOperation> calls = record(node);
     pass(3000);
-    assertThat(runs).as("a failed start bans it").isEmpty();
+    assertThat(calls).as("a failed start bans it").isEmpty();
 
     ask("r1", NodeRequest.Kind.CLEANUP, "a", "");
     pass(3000);
@@ -106,7 +106,8 @@ class AdministratorRequestsTest {
         cluster.add(
             "n1", Overrides.apply(a, "failure-timeout", "1h"), ResourceDefinition.ofDefaults("b"));
     node.service =
-        run -> run.operation() == Operation.START && run.resource().equals("a") ? "no disk" : null;
+        call ->
+            call.operation() == Operation.START && call.resource().equals("a") ? "no disk" : null;
     node.connect();
     pass(3000);
     node.holdsOperations = true;
@@ -127,7 +128,7 @@ class AdministratorRequestsTest {
   @Test
   void aRequestIsDoneOnceHoweverOftenItIsRead() {
     Node node = started();
-    List<Effect.RunOperation> runs = record(node);
+    List<Effect.RunOperation> calls = record(node);
     ask("r1", NodeRequest.Kind.RUN, "a", "monitor");
     ask("r2", NodeRequest.Kind.RUN, "a", "monitor");
     node.disconnect();
@@ -135,7 +136,7 @@ class AdministratorRequestsTest {
     node.connect();
     pass(120_000);
 
-    assertThat(runs(Operation.MONITOR, runs)).isEqualTo(2);
+    assertThat(runs(Operation.MONITOR, calls)).isEqualTo(2);
     assertThat(answers()).extracting(Answer::request).containsExactly("r1", "r2");
     assertThat(cluster.conflicts()).isZero();
     cluster.writes.clear();
@@ -149,7 +150,7 @@ class AdministratorRequestsTest {
       TinyCluster other = new TinyCluster();
       Node node = other.join("n1", a);
       other.pass(Duration.ofSeconds(2));
-      List<Effect.RunOperation> runs = record(node);
+      List<Effect.RunOperation> calls = record(node);
       int[] left = {3};
       node.fate = transaction -> answers(transaction) && left[0]-- > 0 ? fate : Fate.DONE;
       NodeRequest request =
@@ -157,7 +158,7 @@ class AdministratorRequestsTest {
       other.write(REQUESTS, new RequestsDocument(List.of(request)));
       other.pass(Duration.ofSeconds(5));
 
-      assertThat(runs(Operation.STOP, runs)).as("%s", fate).isEqualTo(1);
+      assertThat(runs(Operation.STOP, calls)).as("%s", fate).isEqualTo(1);
       assertThat(other.read(ANSWERS, AnswersDocument.class).answers())
           .as("%s", fate)
           .extracting(Answer::request)
@@ -194,7 +195,7 @@ class AdministratorRequestsTest {
   @Test
   void anOldRequestIsAnsweredButNotCarriedOut() {
     Node node = started();
-    List<Effect.RunOperation> runs = record(node);
+    List<Effect.RunOperation> calls = record(node);
     for (Duration off :
         List.of(AdministratorRequests.MAX_AGE, AdministratorRequests.MAX_AGE.negated())) {
       asked.add(
@@ -209,7 +210,7 @@ class AdministratorRequestsTest {
     cluster.write(REQUESTS, new RequestsDocument(asked));
     pass(1000);
 
-    assertThat(runs).isEmpty();
+    assertThat(calls).isEmpty();
     assertThat(answers())
         .hasSize(2)
         .allSatisfy(
@@ -297,7 +298,7 @@ class AdministratorRequestsTest {
   @Test
   void requestsThatCannotBeReadAreNotDoneAndAnswersThatCannotBeReadAreWrittenAnew() {
     Node node = started();
-    List<Effect.RunOperation> runs = record(node);
+    List<Effect.RunOperation> calls = record(node);
     cluster.write(REQUESTS, RequestsDocument.EMPTY);
     cluster.corrupt(REQUESTS);
     pass(1000);
@@ -305,7 +306,7 @@ class AdministratorRequestsTest {
     ask("r1", NodeRequest.Kind.RUN, "a", "monitor");
     pass(1000);
 
-    assertThat(runs(Operation.MONITOR, runs)).isEqualTo(1);
+    assertThat(runs(Operation.MONITOR, calls)).isEqualTo(1);
     assertThat(answers()).extracting(Answer::request).containsExactly("r1");
   }
 }

@@ -138,7 +138,7 @@ class AgentTransitionsTest {
     rate("n3", 2000);
 
     assertThat(hosts.answered.get("n3"))
-        .anyMatch(run -> run.operation() == Operation.MONITOR && run.callback() == null);
+        .anyMatch(call -> call.operation() == Operation.MONITOR && call.callback() == null);
   }
 
   @Test
@@ -198,8 +198,8 @@ class AgentTransitionsTest {
 
   private List<String> heard(String node) {
     return hosts.answered.get(node).stream()
-        .filter(run -> run.callback() instanceof Callback.Notify)
-        .map(run -> (Callback.Notify) run.callback())
+        .filter(call -> call.callback() instanceof Callback.Notify)
+        .map(call -> (Callback.Notify) call.callback())
         .map(
             one ->
                 one.notification().when()

@@ -449,7 +449,7 @@ class AgreedDeclarationsTest {
   void aNodeForgetsTheFailuresOfARemovedService() {
     shop.start(release(LEDGER), "n1");
     TinyCluster.Node node = shop.cluster.node("n1");
-    node.service = run -> run.operation() == Operation.START ? "it cannot start" : null;
+    node.service = call -> call.operation() == Operation.START ? "it cannot start" : null;
     node.tell(new Input.ResourceAdded(service("broken", it -> it.migrationThreshold(1))));
     shop.pass(2);
     assertThat(reported()).containsKey("broken");

@@ -43,8 +43,8 @@ class CommandsWithPeersTest {
     awaitConfirmations();
     List<Operation> calls = new ArrayList<>();
     peers.node("n5").service =
-        run -> {
-          calls.add(run.operation());
+        call -> {
+          calls.add(call.operation());
           return null;
         };
     peers.pass(25);

@@ -239,7 +239,8 @@ class ControllerTest {
         cluster.nodes.values().stream().filter(n -> n.active.containsKey("a")).findFirst().get();
     long token = home.active.get("a");
     home.service =
-        run -> run.resource().equals("a") && run.operation() == Operation.START ? "no disk" : null;
+        call ->
+            call.resource().equals("a") && call.operation() == Operation.START ? "no disk" : null;
     home.tell(new Input.ServiceFailed("a", token, "broken"));
     cluster.pass(Duration.ofSeconds(1));
     everythingRunsOnce();
@@ -253,7 +254,7 @@ class ControllerTest {
   void aStopThatFailsHaltsTheJvm() {
     threeNodes();
     TinyCluster.Node n1 = cluster.nodes.get("n1");
-    n1.service = run -> run.operation() == Operation.STOP ? "stuck" : null;
+    n1.service = call -> call.operation() == Operation.STOP ? "stuck" : null;
     cluster.write(
         DocumentKey.node("n1"), new NodeDocument(true, false, ImmutableSortedMap.of(), null));
     cluster.pass(Duration.ofSeconds(1));

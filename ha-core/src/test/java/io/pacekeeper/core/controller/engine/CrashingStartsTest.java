@@ -67,17 +67,17 @@ class CrashingStartsTest {
     for (int end = tick + seconds * TICKS_A_SECOND; tick < end; tick++) {
       cluster.pass(Duration.ofSeconds(1).dividedBy(TICKS_A_SECOND));
       for (TinyCluster.Node node : cluster.nodes.values()) {
-        node.held.forEach(run -> begin(node, run));
+        node.held.forEach(call -> begin(node, call));
         node.held.clear();
       }
       due.removeAll(tick).forEach(Runnable::run);
     }
   }
 
-  private void begin(TinyCluster.Node node, Effect.RunOperation run) {
+  private void begin(TinyCluster.Node node, Effect.RunOperation call) {
     boolean fatal =
-        run.operation() == Operation.START
-            && run.resource().equals(culprit)
+        call.operation() == Operation.START
+            && call.resource().equals(culprit)
             && tooSmall.test(node.name);
     due.put(
         tick + (fatal ? 5 : ticksOfAStart),
@@ -85,7 +85,7 @@ class CrashingStartsTest {
           if (!node.dead && fatal) {
             die(node);
           } else if (!node.dead) {
-            node.finish(run);
+            node.finish(call);
           }
         });
   }

@@ -63,8 +63,8 @@ class DatabaseOutageTest {
     for (String name : NODES) {
       Node node = cluster.add(name, LEASE, resources);
       node.service =
-          run -> {
-            if (run.operation() != Operation.START || !run.resource().startsWith("outbox")) {
+          call -> {
+            if (call.operation() != Operation.START || !call.resource().startsWith("outbox")) {
               return null;
             }
             attempts.add(new Attempt(name, cluster.now().wall()));

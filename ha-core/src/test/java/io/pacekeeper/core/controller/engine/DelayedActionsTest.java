@@ -227,7 +227,7 @@ class DelayedActionsTest {
   @Test
   void theDbWaitsUntilANodeHasHaltedThatBlocksTheStopOfTheApp() {
     Node node = join("n4", definition(resource("web").after("app")));
-    node.service = run -> run.operation() == Operation.STOP ? "it hangs" : null;
+    node.service = call -> call.operation() == Operation.STOP ? "it hangs" : null;
     calls.clear();
 
     crash("n1");
@@ -240,7 +240,7 @@ class DelayedActionsTest {
   @Test
   void theDbDoesNotWaitForTheHaltOfANodeThatRunsOnlyTheApp() {
     Node node = cluster.node("n3");
-    node.service = run -> "it hangs";
+    node.service = call -> "it hangs";
     fail("n3", "app");
     assertThat(node.halted).isNotNull();
 
@@ -426,10 +426,10 @@ class DelayedActionsTest {
   private Node join(String name, ResourceDefinition... resources) {
     Node node = cluster.add(name, resources);
     node.service =
-        run -> {
-          if (run.operation() != Operation.MONITOR) {
-            String operation = run.operation().name().toLowerCase(Locale.ROOT);
-            calls.add(operation + " " + run.resource() + " on " + name);
+        call -> {
+          if (call.operation() != Operation.MONITOR) {
+            String operation = call.operation().name().toLowerCase(Locale.ROOT);
+            calls.add(operation + " " + call.resource() + " on " + name);
           }
           return null;
         };

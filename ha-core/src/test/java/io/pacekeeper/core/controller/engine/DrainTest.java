@@ -60,9 +60,9 @@ class DrainTest {
     pass(1000);
     assertThat(node.active).hasSize(resources.length);
     node.service =
-        run -> {
-          if (run.operation() == Operation.STOP) {
-            stops.add(run.resource());
+        call -> {
+          if (call.operation() == Operation.STOP) {
+            stops.add(call.resource());
           }
           return null;
         };
@@ -180,11 +180,11 @@ class DrainTest {
             resource("c").group("g", 3).stop(Duration.ofSeconds(3), OnFail.BLOCK));
     List<String> stopped = new ArrayList<>();
     node.service =
-        run -> {
-          if (run.resource().equals(member)) {
+        call -> {
+          if (call.resource().equals(member)) {
             return "stuck";
           }
-          stopped.add(run.resource());
+          stopped.add(call.resource());
           return null;
         };
     leave(node);

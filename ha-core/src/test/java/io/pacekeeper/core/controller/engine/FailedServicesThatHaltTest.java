@@ -47,15 +47,15 @@ class FailedServicesThatHaltTest extends HaltingNodes {
   }
 
   @Override
-  boolean fails(TinyCluster.Node node, Effect.RunOperation run) {
-    if (!run.resource().startsWith(culprit)) {
+  boolean fails(TinyCluster.Node node, Effect.RunOperation call) {
+    if (!call.resource().startsWith(culprit)) {
       return false;
     }
-    if (run.operation() == Operation.MONITOR && hasBadRecord.test(node.name)) {
-      ended.put(node, run.resource(), true);
+    if (call.operation() == Operation.MONITOR && hasBadRecord.test(node.name)) {
+      ended.put(node, call.resource(), true);
     }
-    boolean hasEnded = ended.contains(node, run.resource());
-    return switch (run.operation()) {
+    boolean hasEnded = ended.contains(node, call.resource());
+    return switch (call.operation()) {
       case MONITOR -> hasEnded;
       case STOP -> hasEnded || stopAlwaysFails;
       default -> false;

@@ -28,12 +28,12 @@ class FailureTimeoutTest {
                 .failureTimeout(Duration.ofMinutes(1))
                 .build()
                 .definition());
-    node.service = run -> run.operation() == Operation.START ? "no" : null;
+    node.service = call -> call.operation() == Operation.START ? "no" : null;
     node.connect();
     pass(1500);
     assertThat(report().resources().get("a").failcount()).isPositive();
     assertThat(node.active).isEmpty();
-    node.service = run -> null;
+    node.service = call -> null;
     return node;
   }
 

@@ -81,8 +81,8 @@ class ForbiddenOperationsTest {
             definition(member("c", 3)));
     node.holdsOperations = true;
     node.service =
-        run -> {
-          calls.add(run.operation().name().toLowerCase(Locale.ROOT) + " " + run.resource());
+        call -> {
+          calls.add(call.operation().name().toLowerCase(Locale.ROOT) + " " + call.resource());
           return null;
         };
     node.connect();
@@ -198,10 +198,10 @@ class ForbiddenOperationsTest {
     TinyCluster alone = new TinyCluster();
     Node only = alone.add("n1", definition(Resource.whileRunning("a", () -> {})));
     only.service =
-        run -> {
-          if (run.operation() == Operation.START) {
+        call -> {
+          if (call.operation() == Operation.START) {
             calls.add("start");
-            only.tell(new Input.ServiceFailed("a", run.token(), "it ends at once"));
+            only.tell(new Input.ServiceFailed("a", call.token(), "it ends at once"));
           }
           return null;
         };

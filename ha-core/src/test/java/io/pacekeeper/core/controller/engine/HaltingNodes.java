@@ -58,7 +58,7 @@ abstract class HaltingNodes {
     TinyCluster.Node node =
         cluster.add(name, lease, joining, code.toArray(ResourceDefinition[]::new));
     node.holdsOperations = true;
-    node.service = run -> fails(node, run) ? "no file for the " + run.operation() : null;
+    node.service = call -> fails(node, call) ? "no file for the " + call.operation() : null;
     node.fate = write -> node.dead && stop != Stop.THROWS_AND_IS_REPORTED ? Fate.LOST : Fate.DONE;
     node.connect();
   }
@@ -68,7 +68,7 @@ abstract class HaltingNodes {
       cluster.pass(Duration.ofSeconds(1).dividedBy(TICKS_A_SECOND));
       for (TinyCluster.Node node : List.copyOf(cluster.nodes.values())) {
         if (!node.dead) {
-          node.held.stream().filter(run -> !hangs(node, run)).forEach(node::finish);
+          node.held.stream().filter(call -> !hangs(node, call)).forEach(node::finish);
           node.held.clear();
         } else if (node.halted != null && buried.add(node)) {
           halts.add(tick / TICKS_A_SECOND);
@@ -109,9 +109,9 @@ abstract class HaltingNodes {
     return said;
   }
 
-  abstract boolean fails(TinyCluster.Node node, Effect.RunOperation run);
+  abstract boolean fails(TinyCluster.Node node, Effect.RunOperation call);
 
-  boolean hangs(TinyCluster.Node node, Effect.RunOperation run) {
-    return stop == Stop.HANGS && run.operation() == Operation.STOP && fails(node, run);
+  boolean hangs(TinyCluster.Node node, Effect.RunOperation call) {
+    return stop == Stop.HANGS && call.operation() == Operation.STOP && fails(node, call);
   }
 }

@@ -100,7 +100,7 @@ class HandoverHealthTest {
   @Test
   void aHandoverToANodeThatCannotStartTheServiceHasFailed() {
     startOnAWithStandbyB();
-    cluster.node("b").service = run -> run.operation() == Operation.START ? "no database" : null;
+    cluster.node("b").service = call -> call.operation() == Operation.START ? "no database" : null;
     shop.leave("a");
 
     cluster.afterCommit = () -> expect(Health.FAILED, "ledger");

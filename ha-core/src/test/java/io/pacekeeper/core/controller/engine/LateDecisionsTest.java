@@ -78,9 +78,9 @@ class LateDecisionsTest {
     cluster.pass(ofSeconds(5));
     List<String> operations = new ArrayList<>();
     node.service =
-        run -> {
-          if (run.operation() != Operation.MONITOR) {
-            operations.add(run.operation().name() + " " + run.resource());
+        call -> {
+          if (call.operation() != Operation.MONITOR) {
+            operations.add(call.operation().name() + " " + call.resource());
           }
           return null;
         };

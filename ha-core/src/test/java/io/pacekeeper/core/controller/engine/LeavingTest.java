@@ -252,7 +252,7 @@ class LeavingTest {
     ResourceDefinition blocked = LocalResourcesBench.resource("a", OnFail.BLOCK);
     Node node = cluster.join("n1", blocked);
     pass(2000);
-    node.service = run -> run.operation() == Operation.STOP ? "stuck" : null;
+    node.service = call -> call.operation() == Operation.STOP ? "stuck" : null;
     leave(node);
     pass(1000);
     assertThat(node.halted).isEqualTo("it is leaving, and could not stop these resources: a");

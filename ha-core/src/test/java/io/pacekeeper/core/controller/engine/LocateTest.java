@@ -146,12 +146,12 @@ class LocateTest {
     Node first = cluster.home("leader");
     Node second = cluster.node(first.name.equals("n1") ? "n2" : "n1");
     second.service =
-        run -> {
-          if (run.operation() == Operation.START) {
+        call -> {
+          if (call.operation() == Operation.START) {
             second.tell(
                 new Input.ServicePublished(
                     "leader",
-                    run.token(),
+                    call.token(),
                     /* ofPromotion= */ false,
                     new TreeMap<>(Map.of("port", "80"))));
           }

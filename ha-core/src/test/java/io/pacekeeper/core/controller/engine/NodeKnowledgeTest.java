@@ -149,8 +149,10 @@ class NodeKnowledgeTest {
     Node home = cluster.home("a");
     String other = home.name.equals("n1") ? "n2" : "n1";
     home.service =
-        run ->
-            run.resource().equals("a") && run.operation().name().equals("START") ? "no disk" : null;
+        call ->
+            call.resource().equals("a") && call.operation().name().equals("START")
+                ? "no disk"
+                : null;
 
     home.tell(new Input.ServiceFailed("a", home.active.get("a"), "it broke"));
     pass(3_000);

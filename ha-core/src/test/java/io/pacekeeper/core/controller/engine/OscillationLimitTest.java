@@ -48,8 +48,8 @@ class OscillationLimitTest {
       cluster.add(node, LeaseOptions.ofLength(Duration.ofMinutes(1)), A).connect();
       cluster.settle();
       cluster.node(node).service =
-          run -> {
-            starts += run.operation() == Operation.START ? 1 : 0;
+          call -> {
+            starts += call.operation() == Operation.START ? 1 : 0;
             return null;
           };
       standby(node, node.equals("n1"));
@@ -162,7 +162,7 @@ class OscillationLimitTest {
       TinyCluster.Node node =
           cluster.add(name, LeaseOptions.ofLength(Duration.ofMinutes(1)), definition);
       Operation failing = atStart ? Operation.START : Operation.MONITOR;
-      node.service = run -> run.operation() == failing ? "connection refused" : null;
+      node.service = call -> call.operation() == failing ? "connection refused" : null;
       node.connect();
     }
     pass(5);

@@ -65,8 +65,8 @@ class OutageOnPromisesTest {
     peers.pass(10);
     TinyCluster.Node node = peers.node("n4");
     node.service =
-        run -> {
-          calls.add(run.operation());
+        call -> {
+          calls.add(call.operation());
           return calls.size() == 3 ? "broken" : null;
         };
     peers.pass(10);

@@ -54,7 +54,7 @@ class PromptnessTest {
 
   private List<Effect> returned(List<Effect.RunOperation> operations) {
     List<Input> inputs = new ArrayList<>();
-    operations.forEach(run -> inputs.add(new Input.OperationReturned(run.id(), null)));
+    operations.forEach(call -> inputs.add(new Input.OperationReturned(call.id(), null)));
     return node.answer(
         node.controller.step(inputs, new Moment(node.nanos, SoloNode.START.plusNanos(node.nanos))));
   }

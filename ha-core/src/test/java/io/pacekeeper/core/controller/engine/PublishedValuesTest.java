@@ -34,9 +34,9 @@ class PublishedValuesTest {
   private void join(String name, ResourceDefinition... resources) {
     Node node = cluster.add(name, resources);
     node.service =
-        run -> {
-          if (run.operation() == Operation.START || run.operation() == Operation.PROMOTE) {
-            publish(node, run.resource(), run.token(), run.operation().name(), name);
+        call -> {
+          if (call.operation() == Operation.START || call.operation() == Operation.PROMOTE) {
+            publish(node, call.resource(), call.token(), call.operation().name(), name);
           }
           return null;
         };

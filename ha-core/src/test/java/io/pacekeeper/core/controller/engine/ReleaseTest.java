@@ -35,8 +35,8 @@ class ReleaseTest {
     for (String name : names) {
       Node node = cluster.add(name, A);
       node.service =
-          run -> {
-            starts.add(run.operation().name().toLowerCase(Locale.ROOT) + " " + name);
+          call -> {
+            starts.add(call.operation().name().toLowerCase(Locale.ROOT) + " " + name);
             return null;
           };
       node.connect();
@@ -166,11 +166,11 @@ class ReleaseTest {
     int[] times = {0};
     Node node = cluster.node("n1");
     node.service =
-        run -> {
-          if (run.operation() == Operation.START) {
+        call -> {
+          if (call.operation() == Operation.START) {
             times[0]++;
-            node.tell(new Input.ServiceReleased("a", run.token()));
-            node.tell(new Input.ServiceFailed("a", run.token(), "it returned"));
+            node.tell(new Input.ServiceReleased("a", call.token()));
+            node.tell(new Input.ServiceFailed("a", call.token(), "it returned"));
           }
           return null;
         };

@@ -42,13 +42,13 @@ class RepeatedFailuresTest {
   private Node failing(boolean inStart) {
     Node node = cluster.add("n1", resource("a"), resource("b"));
     node.service =
-        run -> {
-          if (!run.resource().equals("a") || run.operation() != Operation.START) {
+        call -> {
+          if (!call.resource().equals("a") || call.operation() != Operation.START) {
             return null;
           }
           starts.add(cluster.nanos / 1_000_000);
           if (!inStart) {
-            node.tell(new Input.ServiceFailed("a", run.token(), "it returned"));
+            node.tell(new Input.ServiceFailed("a", call.token(), "it returned"));
           }
           return inStart ? "no" : null;
         };
@@ -139,7 +139,7 @@ class RepeatedFailuresTest {
   void whatHasRunForAWhileIsStartedAgainAtOnce() {
     Node node = failing(false);
     pass(4000);
-    node.service = run -> null;
+    node.service = call -> null;
     pass(5000);
     assertThat(state("a").phase()).isEqualTo(Phase.STARTED);
     node.tell(new Input.ServiceFailed("a", node.active.get("a"), "broken"));

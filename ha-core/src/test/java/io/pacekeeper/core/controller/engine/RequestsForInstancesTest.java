@@ -40,8 +40,8 @@ class RequestsForInstancesTest {
   @Test
   void aMonitorByHandFailsIfThatOfOneInstanceDoes() {
     shop.cluster.node("n1").service =
-        run ->
-            run.operation() == Operation.MONITOR && run.resource().equals("shard:1")
+        call ->
+            call.operation() == Operation.MONITOR && call.resource().equals("shard:1")
                 ? "it broke"
                 : null;
 

@@ -44,10 +44,10 @@ class RetryNeighboursTest {
     for (String name : nodes) {
       Node node = cluster.add(name, LeaseOptions.ofLength(Duration.ofMinutes(1)), resources);
       node.service =
-          run -> {
-            stops.add(run.resource(), run.operation() == Operation.STOP ? 1 : 0);
-            boolean fails = broken.contains(run.resource() + "@" + name);
-            return fails && run.operation() == Operation.START ? "connection refused" : null;
+          call -> {
+            stops.add(call.resource(), call.operation() == Operation.STOP ? 1 : 0);
+            boolean fails = broken.contains(call.resource() + "@" + name);
+            return fails && call.operation() == Operation.START ? "connection refused" : null;
           };
       node.connect();
     }

@@ -26,13 +26,15 @@ class RoomOfRestartsTest {
     setCapacity(2);
     Node small = cluster.add("n2", cache, tenant);
     small.service =
-        run ->
-            run.operation() == Operation.START && run.resource().equals("cache") ? "refused" : null;
+        call ->
+            call.operation() == Operation.START && call.resource().equals("cache")
+                ? "refused"
+                : null;
     small.connect();
     cluster.pass(Duration.ofSeconds(45));
     assertThat(small.active).hasSize(1);
 
-    small.service = run -> null;
+    small.service = call -> null;
     cluster.pass(Duration.ofSeconds(31));
     assertThat(small.active).hasSize(2).containsKey("cache");
   }

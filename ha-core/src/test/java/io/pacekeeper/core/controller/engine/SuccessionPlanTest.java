@@ -423,7 +423,7 @@ class SuccessionPlanTest {
   @Tag("slow")
   void aStopThatFailsInALeaveHoldsUpNoOtherService() {
     Node leaver = startFullNode(resource("a").stop(Duration.ofSeconds(1), OnFail.BLOCK));
-    leaver.service = run -> run.resource().equals("a") ? "it is stuck" : null;
+    leaver.service = call -> call.resource().equals("a") ? "it is stuck" : null;
 
     leaver.tell(new Input.LeaveRequested("a deployment"));
     cluster.pass(Duration.ofMillis(500));
@@ -440,10 +440,10 @@ class SuccessionPlanTest {
     leaver.tell(new Input.LeaveRequested("a deployment"));
     for (int round = 0; round < 500; round++) {
       cluster.pass(Duration.ofMillis(1));
-      for (var run : List.copyOf(leaver.held)) {
-        if (!run.resource().equals("a")) {
-          leaver.held.remove(run);
-          leaver.finish(run);
+      for (var call : List.copyOf(leaver.held)) {
+        if (!call.resource().equals("a")) {
+          leaver.held.remove(call);
+          leaver.finish(call);
         }
       }
     }

@@ -128,7 +128,7 @@ final class TinyCluster {
 
     int measured;
 
-    Function<Effect.RunOperation, @Nullable String> service = run -> null;
+    Function<Effect.RunOperation, @Nullable String> service = call -> null;
     Predicate<Effect.Decide> holdsDecisions = request -> false;
     Function<Transaction, Fate> fate = transaction -> Fate.DONE;
     Consumer<Effect.OfPeers> port = effect -> {};
@@ -236,11 +236,11 @@ final class TinyCluster {
         refresh.keys().forEach(this::reading);
       } else if (effect instanceof Effect.Watch watch) {
         interest = watch.interest();
-      } else if (effect instanceof Effect.RunOperation run) {
+      } else if (effect instanceof Effect.RunOperation call) {
         if (holdsOperations) {
-          held.add(run);
+          held.add(call);
         } else {
-          finish(run);
+          finish(call);
         }
       } else if (effect instanceof Effect.AskBegun ask) {
         if (heldHaveBegun) {
@@ -297,30 +297,30 @@ final class TinyCluster {
       }
     }
 
-    void finish(Effect.RunOperation run) {
-      String failure = service.apply(run);
-      if (failure == null && run.operation() == Operation.START) {
-        if (!alike.contains(run.resource())) {
-          begins(run);
+    void finish(Effect.RunOperation call) {
+      String failure = service.apply(call);
+      if (failure == null && call.operation() == Operation.START) {
+        if (!alike.contains(call.resource())) {
+          begins(call);
         }
-        active.put(run.resource(), run.token());
-      } else if (failure == null && run.operation() == Operation.STOP) {
-        active.remove(run.resource());
+        active.put(call.resource(), call.token());
+      } else if (failure == null && call.operation() == Operation.STOP) {
+        active.remove(call.resource());
       }
-      tell(new Input.OperationReturned(run.id(), failure));
+      tell(new Input.OperationReturned(call.id(), failure));
     }
 
-    private void begins(Effect.RunOperation run) {
+    private void begins(Effect.RunOperation call) {
       for (Node other : nodes.values()) {
-        if (other.active.containsKey(run.resource())) {
-          throw new AssertionError(run + " on " + name + ", and it is active on " + other.name);
+        if (other.active.containsKey(call.resource())) {
+          throw new AssertionError(call + " on " + name + ", and it is active on " + other.name);
         }
       }
-      long last = tokens.getOrDefault(run.resource(), 0L);
-      if (run.token() <= last) {
-        throw new AssertionError(run + " on " + name + ", and there was the token " + last);
+      long last = tokens.getOrDefault(call.resource(), 0L);
+      if (call.token() <= last) {
+        throw new AssertionError(call + " on " + name + ", and there was the token " + last);
       }
-      tokens.put(run.resource(), run.token());
+      tokens.put(call.resource(), call.token());
     }
 
     private void reading(DocumentKey key) {

@@ -202,30 +202,30 @@ final class TinyHosts {
     for (int step = 0; step < seconds * 10; step++) {
       cluster.pass(Duration.ofMillis(100));
       for (Node node : cluster.nodes.values()) {
-        node.held.removeIf(run -> !node.dead && answer(node, run));
+        node.held.removeIf(call -> !node.dead && answer(node, call));
       }
     }
     cluster.settle();
   }
 
-  private boolean answer(Node node, Effect.RunOperation run) {
-    String place = run.resource() + "@" + node.name;
-    told.put(run.operation() + " " + place, run.external());
+  private boolean answer(Node node, Effect.RunOperation call) {
+    String place = call.resource() + "@" + node.name;
+    told.put(call.operation() + " " + place, call.external());
     Trouble trouble = troubles.get(place);
     if (trouble == Trouble.SLOW_START) {
-      trouble = run.operation() == Operation.START ? Trouble.SLOW : null;
+      trouble = call.operation() == Operation.START ? Trouble.SLOW : null;
     }
-    String plain = run.callback() == null ? run.operation() + " " + place : "";
+    String plain = call.callback() == null ? call.operation() + " " + place : "";
     if (trouble == Trouble.SLOW || slow.contains(plain)) {
       return false;
     }
-    answered.put(node.name, run);
+    answered.put(node.name, call);
     if (failOnce.remove(plain)) {
       trouble = Trouble.BROKEN;
     }
     boolean stops =
-        run.operation() == Operation.STOP || new Callback.Probe(true).equals(run.callback());
-    if (stops || run.operation() == Operation.START) {
+        call.operation() == Operation.STOP || new Callback.Probe(true).equals(call.callback());
+    if (stops || call.operation() == Operation.START) {
       calls.add((stops ? "stop " : "start ") + place);
     }
     String failure = null;
@@ -239,12 +239,12 @@ final class TinyHosts {
         running.remove(place);
         outdated.remove(place);
         troubles.remove(place);
-      } else if (run.operation() == Operation.START) {
+      } else if (call.operation() == Operation.START) {
         running.add(place);
       }
-      if (run.operation() == Operation.PROMOTE) {
+      if (call.operation() == Operation.PROMOTE) {
         promoted.add(place);
-      } else if (stops || run.operation() == Operation.DEMOTE) {
+      } else if (stops || call.operation() == Operation.DEMOTE) {
         promoted.remove(place);
       }
       Found role = promoted.contains(place) ? Found.PROMOTED : Found.STARTED;
@@ -253,7 +253,7 @@ final class TinyHosts {
     }
     Recovery recovery = trouble == Trouble.DENIED ? Recovery.ELSEWHERE : Recovery.HERE;
     node.tell(
-        new Input.OperationReturned(run.id(), failure, null, new AgentResult(found, recovery)));
+        new Input.OperationReturned(call.id(), failure, null, new AgentResult(found, recovery)));
     return true;
   }
 }

@@ -54,17 +54,17 @@ final class NodeLoss {
   private static final int MAX_ROUNDS = 200;
   private static final List<Integer> SCORES = List.of(50, -50, 500, -500, -Score.INFINITY);
 
-  private record Call(String node, Effect.RunOperation run) {
+  private record Call(String node, Effect.RunOperation operation) {
     @Override
     public String toString() {
-      Callback callback = run.callback();
+      Callback callback = operation.callback();
       String what =
           callback instanceof Callback.Notify told
               ? told.notification().toString()
               : callback != null
                   ? callback.name()
-                  : run.operation().name().toLowerCase(Locale.ROOT);
-      return what + " " + run.resource() + " on " + node;
+                  : operation.operation().name().toLowerCase(Locale.ROOT);
+      return what + " " + operation.resource() + " on " + node;
     }
   }
 
@@ -100,7 +100,7 @@ final class NodeLoss {
         throw new AssertionError("the cluster does not come to rest: " + rounds);
       }
       rounds.add(open.stream().map(Call::toString).sorted().toList());
-      open.forEach(call -> cluster.tell(call.node(), returned(call.run())));
+      open.forEach(call -> cluster.tell(call.node(), returned(call.operation())));
       open.clear();
       pass(ROUND);
     }
@@ -198,8 +198,8 @@ final class NodeLoss {
   private List<Effect> step(String node, Supplier<List<Effect>> step) {
     List<Effect> passed = new ArrayList<>();
     for (Effect effect : step.get()) {
-      if (recording && effect instanceof Effect.RunOperation run && !isMonitor(run)) {
-        open.add(new Call(node, run));
+      if (recording && effect instanceof Effect.RunOperation operation && !isMonitor(operation)) {
+        open.add(new Call(node, operation));
       } else {
         passed.add(effect);
       }
@@ -216,12 +216,12 @@ final class NodeLoss {
     return document instanceof PlanDocument plan && plan.isUsed();
   }
 
-  private static boolean isMonitor(Effect.RunOperation run) {
-    return run.operation() == Operation.MONITOR && run.callback() == null;
+  private static boolean isMonitor(Effect.RunOperation operation) {
+    return operation.operation() == Operation.MONITOR && operation.callback() == null;
   }
 
-  private static Input returned(Effect.RunOperation run) {
-    String state = run.callback() instanceof Callback.MigrateTo ? "c3RhdGU=" : null;
-    return new Input.OperationReturned(run.id(), null, state);
+  private static Input returned(Effect.RunOperation operation) {
+    String state = operation.callback() instanceof Callback.MigrateTo ? "c3RhdGU=" : null;
+    return new Input.OperationReturned(operation.id(), null, state);
   }
 }
