@@ -2,7 +2,7 @@ package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
-import io.pacekeeper.runtime.admin.ChangeRun;
+import io.pacekeeper.runtime.admin.ChangeExecution;
 import io.pacekeeper.runtime.file.LocalHost;
 import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
@@ -50,7 +50,7 @@ public final class VerbRunner {
             ZoneId.systemDefault(),
             timeout);
     try (Interruption interruption = new Interruption()) {
-      new ChangeRun(client.store(), caller, root().timeout(), this::print).run(verb);
+      new ChangeExecution(client.store(), caller, root().timeout(), this::print).run(verb);
     }
     return ExitStatus.DONE;
   }

@@ -90,7 +90,7 @@ public final class Administration implements ClusterAdmin {
     Requester caller = caller(null);
     return connections.use(
         store ->
-            new ChangeRun(store, caller, null, message -> {}, guard)
+            new ChangeExecution(store, caller, null, message -> {}, guard)
                 .preview(new OnExisting(verb, cluster)));
   }
 
@@ -99,7 +99,7 @@ public final class Administration implements ClusterAdmin {
     try {
       return connections.use(
           store ->
-              new ChangeRun(store, caller, timeout, message -> {}, guard)
+              new ChangeExecution(store, caller, timeout, message -> {}, guard)
                   .run(new OnExisting(verb, cluster)));
     } catch (DeadlockGuard.WaitEnded ended) {
       throw new HaException(
@@ -130,7 +130,7 @@ public final class Administration implements ClusterAdmin {
   private CompletionStage<Change.Outcome> detached(Verb verb, Requester caller) {
     return ChangeThreads.run(
         connections,
-        store -> new ChangeRun(store, caller, caller.timeout(), message -> {}).run(verb));
+        store -> new ChangeExecution(store, caller, caller.timeout(), message -> {}).run(verb));
   }
 
   /** A change must not come before the first node or the setup, which write the configuration. */

@@ -4,7 +4,7 @@ import com.google.common.cache.CacheBuilder;
 import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.runtime.admin.ChangeRun;
+import io.pacekeeper.runtime.admin.ChangeExecution;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -116,9 +116,9 @@ final class FollowedChanges implements AutoCloseable {
     String problem = PageFiles.text("internal");
     String cost = null;
     try {
-      ChangeRun run = change.awaiting(timeout, log.andThen(progress::add));
+      ChangeExecution execution = change.awaiting(timeout, log.andThen(progress::add));
       try {
-        run.run(change.awaited());
+        execution.run(change.awaited());
         problem = LateFailures.of(change);
         state = problem == null ? State.DONE : State.FAILED;
         cost = problem == null ? null : cost(change);
@@ -127,7 +127,7 @@ final class FollowedChanges implements AutoCloseable {
         log.accept(problem);
         if (e instanceof ChangeRefusedException) {
           state = State.REFUSED;
-        } else if (run.goesOn()) {
+        } else if (execution.goesOn()) {
           state = State.UNFINISHED;
         } else {
           cost = cost(change);

@@ -14,7 +14,7 @@ import io.pacekeeper.core.protocol.GroupName;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.jobs.engine.AwaitedRuns;
-import io.pacekeeper.runtime.admin.ChangeRun;
+import io.pacekeeper.runtime.admin.ChangeExecution;
 import jakarta.servlet.http.HttpServletResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -127,11 +127,11 @@ final class PageChange {
   }
 
   /**
-   * Returns a {@link ChangeRun} that executes the {@linkplain #awaited command} and waits until it
-   * has taken effect. The wait is skipped if no effect is expected. For example, a resource that
-   * one user enables stays stopped if another user has disabled it too.
+   * Returns a {@link ChangeExecution} that executes the {@linkplain #awaited command} and waits
+   * until it has taken effect. The wait is skipped if no effect is expected. For example, a
+   * resource that one user enables stays stopped if another user has disabled it too.
    */
-  ChangeRun awaiting(Duration timeout, Consumer<String> listener) {
+  ChangeExecution awaiting(Duration timeout, Consumer<String> listener) {
     boolean stays =
         verb instanceof EndClaims end
             && (preview().lines().isEmpty()
@@ -152,8 +152,8 @@ final class PageChange {
         : verb;
   }
 
-  ChangeRun prepare(@Nullable Duration timeout, Consumer<String> listener) {
-    return new ChangeRun(
+  ChangeExecution prepare(@Nullable Duration timeout, Consumer<String> listener) {
+    return new ChangeExecution(
         session.client.store(), requester(timeout), CONFIRMATION_TIMEOUT, listener);
   }
 

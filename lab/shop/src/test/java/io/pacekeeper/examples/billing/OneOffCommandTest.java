@@ -11,7 +11,7 @@ import io.pacekeeper.core.admin.RemoveNode;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.programs.PostgresServer;
-import io.pacekeeper.runtime.admin.ChangeRun;
+import io.pacekeeper.runtime.admin.ChangeExecution;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.StoreSettings;
 import java.time.Duration;
@@ -61,7 +61,8 @@ class OneOffCommandTest {
     try (ClusterClient client =
         new StoreSettings(url, null, "shop", null, null, Map.of()).connect()) {
       Requester ann = new Requester("ann", "pk", null, "1", ZoneOffset.UTC, null);
-      new ChangeRun(client.store(), ann, WAIT, message -> {}).run(new RemoveNode(name, false));
+      new ChangeExecution(client.store(), ann, WAIT, message -> {})
+          .run(new RemoveNode(name, false));
     }
   }
 

@@ -17,7 +17,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.runtime.admin.ChangeRun;
+import io.pacekeeper.runtime.admin.ChangeExecution;
 import io.pacekeeper.runtime.admin.StoreConnection;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedAdministrator;
@@ -133,7 +133,7 @@ final class RandomCallers implements AutoCloseable {
       try {
         client.start(store);
         store.awaitConnected();
-        boolean changed = new ChangeRun(store, who, null, this::say).run(verb).changed();
+        boolean changed = new ChangeExecution(store, who, null, this::say).run(verb).changed();
         outcomes.accept(kind + (changed ? " done" : " needless"));
       } catch (ChangeRefusedException e) {
         end("refused", e);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>While it waits for the cluster, it polls the store at growing intervals. A watch would not
  * save reads, because it would fire at each renewal of a lease.
  */
-public final class ChangeRun {
+public final class ChangeExecution {
   private static final int MAX_ATTEMPTS = 10;
   private static final String STAYS = "what was stored stays in force";
 
@@ -67,7 +67,7 @@ public final class ChangeRun {
    *     last
    * @param listener receives each message at once
    */
-  public ChangeRun(
+  public ChangeExecution(
       StoreConnection store,
       Requester caller,
       @Nullable Duration confirmationTimeout,
@@ -75,7 +75,7 @@ public final class ChangeRun {
     this(store, caller, confirmationTimeout, listener, DeadlockGuard.NONE);
   }
 
-  ChangeRun(
+  ChangeExecution(
       StoreConnection store,
       Requester caller,
       @Nullable Duration confirmationTimeout,

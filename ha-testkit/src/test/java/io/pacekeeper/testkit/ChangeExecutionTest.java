@@ -21,7 +21,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.runtime.Clock;
-import io.pacekeeper.runtime.admin.ChangeRun;
+import io.pacekeeper.runtime.admin.ChangeExecution;
 import io.pacekeeper.runtime.admin.StoreConnection;
 import io.pacekeeper.runtime.admin.Waiting;
 import java.time.Duration;
@@ -37,7 +37,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A change on a store whose answers are lost, and that others write to meanwhile. */
-class ChangeRunTest {
+class ChangeExecutionTest {
   private static final DocumentKey NODE = DocumentKey.node("n1");
   private static final Verb STANDBY =
       new AddClaim(Claimable.STANDBY, List.of("n1"), null, "", null);
@@ -81,7 +81,7 @@ class ChangeRunTest {
     layer.start(input -> connection.accept(answers.apply(input)));
     connection.awaitConnected();
     Requester ann = new Requester("ann", "a test", null, "id", ZoneOffset.UTC, null);
-    return new ChangeRun(connection, ann, null, message -> {}).run(verb);
+    return new ChangeExecution(connection, ann, null, message -> {}).run(verb);
   }
 
   private NodeDocument node() {
