@@ -62,7 +62,7 @@ record RestartProgress(
               (instance, state) -> {
                 if (earlier != null
                     && InstanceName.isOfAny(instance, active)
-                    && isSameRun(earlier.resource(instance), state)) {
+                    && isSameActivation(earlier.resource(instance), state)) {
                   throw new HaException(
                       "%s was not restarted on %s: it could not be stopped, or somebody has ended the request; see pk status"
                           .formatted(instance, node.name()));
@@ -71,7 +71,7 @@ record RestartProgress(
     }
   }
 
-  private static boolean isSameRun(ResourceState earlier, ResourceState now) {
+  private static boolean isSameActivation(ResourceState earlier, ResourceState now) {
     return earlier.phase() == ResourceState.Phase.STARTED
         && now.phase() == ResourceState.Phase.STARTED
         && earlier.token() == now.token();

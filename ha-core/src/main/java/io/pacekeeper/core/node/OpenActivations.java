@@ -3,6 +3,9 @@ package io.pacekeeper.core.node;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
+import io.pacekeeper.core.activations.ActivationLog;
+import io.pacekeeper.core.activations.ActivationLog.LoggedActivation;
+import io.pacekeeper.core.activations.ActivationLog.Stamp;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
@@ -15,9 +18,6 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.runs.ActivationLog;
-import io.pacekeeper.core.runs.ActivationLog.Run;
-import io.pacekeeper.core.runs.ActivationLog.Stamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,8 +45,8 @@ public final class OpenActivations {
   private final Stamp stamp;
   private final Instant now;
 
-  private final ListMultimap<String, Run> logged;
-  private final List<Run> runs;
+  private final ListMultimap<String, LoggedActivation> logged;
+  private final List<LoggedActivation> activations;
 
   private OpenActivations(
       Documents documents,
@@ -61,8 +61,8 @@ public final class OpenActivations {
     this.log = log;
     this.stamp = stamp;
     this.now = now;
-    this.runs = new ArrayList<>(log.runs());
-    this.logged = Multimaps.index(log.runs(), Run::resource);
+    this.activations = new ArrayList<>(log.activations());
+    this.logged = Multimaps.index(log.activations(), LoggedActivation::resource);
   }
 
   /**
@@ -80,7 +80,7 @@ public final class OpenActivations {
       return null;
     }
     if (stamp == null) {
-      return withLeftRunning(report, log, log.runs(), now);
+      return withLeftRunning(report, log, log.activations(), now);
     }
     OpenActivations open = new OpenActivations(documents, node, report, log, stamp, now);
     if (lost) {
@@ -88,13 +88,16 @@ public final class OpenActivations {
     } else {
       open.addLiving();
     }
-    return withLeftRunning(report, log, open.runs, now);
+    return withLeftRunning(report, log, open.activations, now);
   }
 
   private static ActivationLog withLeftRunning(
-      ReportDocument report, ActivationLog log, List<Run> known, Instant now) {
-    List<Run> all = new ArrayList<>(known);
-    report.probes().leftRunning().forEach(id -> all.add(Run.possible(id, Instant.EPOCH, now)));
+      ReportDocument report, ActivationLog log, List<LoggedActivation> known, Instant now) {
+    List<LoggedActivation> all = new ArrayList<>(known);
+    report
+        .probes()
+        .leftRunning()
+        .forEach(id -> all.add(LoggedActivation.possible(id, Instant.EPOCH, now)));
     return new ActivationLog(
         log.begun(), log.completeFrom(), log.servicesCompleteFrom(), all, log.leaseStops(), null);
   }
@@ -139,7 +142,7 @@ public final class OpenActivations {
                 add(id, reported, until, over);
               } else if (ordered.phase().isPossiblyActive()) {
                 // The node would have reported a start that ended earlier.
-                runs.add(Run.possible(id, alive, over));
+                activations.add(LoggedActivation.possible(id, alive, over));
               }
             });
   }
@@ -158,15 +161,16 @@ public final class OpenActivations {
   private void add(String id, ResourceState state, Instant alive, Instant over) {
     Instant since = state.since();
     if (state.phase() == Phase.BLOCKED) {
-      Run last = Iterables.getLast(logged.get(id), null);
-      runs.add(Run.possible(id, last == null ? Instant.EPOCH : last.until(), over));
+      LoggedActivation last = Iterables.getLast(logged.get(id), null);
+      activations.add(
+          LoggedActivation.possible(id, last == null ? Instant.EPOCH : last.until(), over));
     } else if (since != null && state.phase() == Phase.STARTED) {
-      runs.add(new Run(id, since, alive, over));
+      activations.add(new LoggedActivation(id, since, alive, over));
     } else if (since != null && !since.isBefore(log.completeFrom())) {
       // A node does not report when a stop begins, only that it is to come.
-      runs.add(new Run(id, since, stamp.at(), over));
+      activations.add(new LoggedActivation(id, since, stamp.at(), over));
     } else {
-      runs.add(Run.possible(id, Instant.EPOCH, over));
+      activations.add(LoggedActivation.possible(id, Instant.EPOCH, over));
     }
   }
 
@@ -174,7 +178,7 @@ public final class OpenActivations {
   private boolean isUnlogged(String id, ResourceState state) {
     return state.since() != null
         && state.phase().isPossiblyActive()
-        && logged.get(id).stream().noneMatch(run -> run.from().equals(state.since()));
+        && logged.get(id).stream().noneMatch(activation -> activation.from().equals(state.since()));
   }
 
   /** Estimates when the lease was last renewed, and rather too early than too late. */

@@ -1,5 +1,7 @@
 package io.pacekeeper.core.status;
 
+import io.pacekeeper.core.activations.ActivationLog;
+import io.pacekeeper.core.activations.DepartedNode;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -10,8 +12,6 @@ import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.runs.ActivationLog;
-import io.pacekeeper.core.runs.DepartedNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

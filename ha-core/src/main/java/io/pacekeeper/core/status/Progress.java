@@ -1,5 +1,6 @@
 package io.pacekeeper.core.status;
 
+import io.pacekeeper.core.activations.ActivationLog;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -14,7 +15,6 @@ import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.runs.ActivationLog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -79,14 +79,14 @@ final class Progress {
   boolean hasJustRun(Set<String> ids) {
     for (NodeState node : cib.nodes().values()) {
       ReportDocument report = documents.get(DocumentKey.report(node.name()), ReportDocument.class);
-      List<ActivationLog.Run> runs =
-          report == null || report.log() == null ? List.of() : report.log().runs();
+      List<ActivationLog.LoggedActivation> activations =
+          report == null || report.log() == null ? List.of() : report.log().activations();
       if (ids.stream().flatMap(node::instances).anyMatch(state -> state.phase().isPossiblyActive())
-          || runs.stream()
+          || activations.stream()
               .anyMatch(
-                  run ->
-                      ids.contains(InstanceName.resource(run.resource()))
-                          && isRecent(run.over()))) {
+                  activation ->
+                      ids.contains(InstanceName.resource(activation.resource()))
+                          && isRecent(activation.over()))) {
         return true;
       }
     }
@@ -157,7 +157,7 @@ final class Progress {
       } else if (stored.document() instanceof HistoryDocument history) {
         history.entries().forEach(entry -> steps.add(entry.at()));
       } else if (stored.document() instanceof ReportDocument report && report.log() != null) {
-        report.log().runs().forEach(run -> steps.add(run.over()));
+        report.log().activations().forEach(activation -> steps.add(activation.over()));
         Optional.ofNullable(report.log().stamp()).ifPresent(stamp -> steps.add(stamp.at()));
       } else if (stored.key().kind() == Kind.LEASE && documents.isReleased(node)) {
         ages.age(node).ifPresent(age -> steps.add(now.minus(age)));

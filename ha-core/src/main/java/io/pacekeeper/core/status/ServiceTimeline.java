@@ -7,14 +7,14 @@ import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.TreeRangeSet;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.activations.ActivationLog;
+import io.pacekeeper.core.activations.ActivationLog.LoggedActivation;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.node.OpenActivations;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.runs.ActivationLog;
-import io.pacekeeper.core.runs.ActivationLog.Run;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -64,11 +64,11 @@ public final class ServiceTimeline {
    */
   public record Span(@Nullable String node, Instant from, @Nullable Instant until) {}
 
-  private record Placed(String node, Run run) {}
+  private record Placed(String node, LoggedActivation activation) {}
 
   private final ClusterView view;
   private final DocumentSet documents;
-  private final ListMultimap<String, Placed> runs = ArrayListMultimap.create();
+  private final ListMultimap<String, Placed> activations = ArrayListMultimap.create();
   private final Instant beginning;
 
   /** From when on the runs of all nodes are known. */
@@ -125,7 +125,9 @@ public final class ServiceTimeline {
   private void add(String node, ActivationLog log) {
     unknownUntil(log.servicesCompleteFrom());
     shardsComplete = Ordering.natural().max(shardsComplete, log.completeFrom());
-    log.runs().forEach(run -> runs.put(run.resource(), new Placed(node, run)));
+    log.activations()
+        .forEach(
+            activation -> activations.put(activation.resource(), new Placed(node, activation)));
   }
 
   private void unknownUntil(Instant time) {
@@ -141,16 +143,16 @@ public final class ServiceTimeline {
    * Returns the spans of a resource or numbered instance, oldest first. Those of a clone overlap.
    */
   public List<Span> of(String resource) {
-    List<Placed> all = runs.get(resource);
+    List<Placed> all = activations.get(resource);
     List<Span> spans = new ArrayList<>();
     RangeSet<Instant> possible = TreeRangeSet.create();
     Instant first = NEVER;
     for (Placed one : all) {
-      Run run = one.run();
-      possible.add(Range.closedOpen(run.from(), over(run, all)));
-      if (isCertain(run)) {
-        spans.add(span(one.node(), run.from(), run.until()));
-        first = run.from().isBefore(first) ? run.from() : first;
+      LoggedActivation activation = one.activation();
+      possible.add(Range.closedOpen(activation.from(), over(activation, all)));
+      if (isCertain(activation)) {
+        spans.add(span(one.node(), activation.from(), activation.until()));
+        first = activation.from().isBefore(first) ? activation.from() : first;
       }
     }
     // A resource that has not run yet has no gap.
@@ -171,12 +173,16 @@ public final class ServiceTimeline {
    * Returns until when a run may have lasted. What a lost node had is over when it has started
    * elsewhere, because the cluster waits for that.
    */
-  private Instant over(Run run, List<Placed> all) {
-    Instant over = run.over();
-    if (over.isAfter(run.until()) && run.from().isAfter(Instant.EPOCH) && runsOnce(run)) {
+  private Instant over(LoggedActivation activation, List<Placed> all) {
+    Instant over = activation.over();
+    if (over.isAfter(activation.until())
+        && activation.from().isAfter(Instant.EPOCH)
+        && runsOnce(activation)) {
       for (Placed other : all) {
-        Instant next = other.run().from();
-        if (isCertain(other.run()) && next.isAfter(run.until()) && next.isBefore(over)) {
+        Instant next = other.activation().from();
+        if (isCertain(other.activation())
+            && next.isAfter(activation.until())
+            && next.isBefore(over)) {
           over = next;
         }
       }
@@ -184,14 +190,14 @@ public final class ServiceTimeline {
     return over;
   }
 
-  private boolean runsOnce(Run run) {
+  private boolean runsOnce(LoggedActivation activation) {
     ResourceDefinition definition =
-        view.cib().resources().get(InstanceName.resource(run.resource()));
+        view.cib().resources().get(InstanceName.resource(activation.resource()));
     return definition != null && !definition.isAnonymousClone();
   }
 
-  private static boolean isCertain(Run run) {
-    return run.until().isAfter(run.from());
+  private static boolean isCertain(LoggedActivation activation) {
+    return activation.until().isAfter(activation.from());
   }
 
   private static Span span(@Nullable String node, Instant from, Instant until) {
@@ -201,21 +207,22 @@ public final class ServiceTimeline {
   /** Returns how many resources were started again or moved, by minute. */
   public SortedMap<Instant, Integer> restarts() {
     SortedMap<Instant, Integer> restarts = new TreeMap<>();
-    for (String resource : runs.keySet()) {
-      List<Run> certain =
-          runs.get(resource).stream()
-              .map(Placed::run)
+    for (String resource : activations.keySet()) {
+      List<LoggedActivation> certain =
+          activations.get(resource).stream()
+              .map(Placed::activation)
               .filter(ServiceTimeline::isCertain)
-              .sorted(Comparator.comparing(Run::from))
+              .sorted(Comparator.comparing(LoggedActivation::from))
               .toList();
       Instant firstEnd = NEVER;
-      for (Run run : certain) {
+      for (LoggedActivation activation : certain) {
         // The first start of a clone's instance is no restart, however it ends.
-        boolean again = runsOnce(run) ? firstEnd.isBefore(NEVER) : !firstEnd.isAfter(run.from());
-        if (again && !run.from().isBefore(beginning)) {
-          restarts.merge(run.from().truncatedTo(ChronoUnit.MINUTES), 1, Integer::sum);
+        boolean again =
+            runsOnce(activation) ? firstEnd.isBefore(NEVER) : !firstEnd.isAfter(activation.from());
+        if (again && !activation.from().isBefore(beginning)) {
+          restarts.merge(activation.from().truncatedTo(ChronoUnit.MINUTES), 1, Integer::sum);
         }
-        firstEnd = run.until().isBefore(firstEnd) ? run.until() : firstEnd;
+        firstEnd = activation.until().isBefore(firstEnd) ? activation.until() : firstEnd;
       }
     }
     return restarts;

@@ -2,10 +2,10 @@ package io.pacekeeper.core.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.core.activations.ActivationLog;
+import io.pacekeeper.core.activations.ActivationLog.LoggedActivation;
 import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
-import io.pacekeeper.core.runs.ActivationLog;
-import io.pacekeeper.core.runs.ActivationLog.Run;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +20,9 @@ class ShardsInTheHistoryTest {
     history = history.with(List.of(entry), 10);
   }
 
-  private static Run run(String resource, int from, int until) {
+  private static LoggedActivation activation(String resource, int from, int until) {
     Instant end = Instant.ofEpochSecond(until);
-    return new Run(resource, Instant.ofEpochSecond(from), end, end);
+    return new LoggedActivation(resource, Instant.ofEpochSecond(from), end, end);
   }
 
   @Test
@@ -50,33 +50,36 @@ class ShardsInTheHistoryTest {
 
   @Test
   void anOutageOfAllShardsLeavesTheEarlierBars() {
-    List<Run> runs = new ArrayList<>(List.of(run("ledger", 0, 60)));
+    List<LoggedActivation> activations = new ArrayList<>(List.of(activation("ledger", 0, 60)));
     for (int shard = 0; shard < 200; shard++) {
-      runs.add(run("accounts:" + shard, shard, 300));
-      runs.add(run("accounts:" + shard, 400 + shard, 900));
+      activations.add(activation("accounts:" + shard, shard, 300));
+      activations.add(activation("accounts:" + shard, 400 + shard, 900));
     }
 
     ActivationLog log =
-        new ActivationLog(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, runs, List.of(), null)
+        new ActivationLog(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, activations, List.of(), null)
             .bounded();
 
-    assertThat(log.runs())
-        .hasSizeLessThanOrEqualTo(ActivationLog.MAX_RUNS + 3)
-        .contains(run("ledger", 0, 60), run("accounts:0", 0, 300), run("accounts:0", 400, 900));
+    assertThat(log.activations())
+        .hasSizeLessThanOrEqualTo(ActivationLog.MAX_ACTIVATIONS + 3)
+        .contains(
+            activation("ledger", 0, 60),
+            activation("accounts:0", 0, 300),
+            activation("accounts:0", 400, 900));
     assertThat(log.completeFrom()).isEqualTo(Instant.ofEpochSecond(900));
     assertThat(log.servicesCompleteFrom()).isEqualTo(Instant.EPOCH);
   }
 
   @Test
   void aFewShardsHideNoRecentOutage() {
-    List<Run> runs = new ArrayList<>();
-    for (int i = 0; i < ActivationLog.MAX_RUNS; i++) {
-      runs.add(run("ledger", i, i + 1));
+    List<LoggedActivation> activations = new ArrayList<>();
+    for (int i = 0; i < ActivationLog.MAX_ACTIVATIONS; i++) {
+      activations.add(activation("ledger", i, i + 1));
     }
-    runs.addAll(List.of(run("accounts:0", 0, 900), run("accounts:1", 0, 900)));
+    activations.addAll(List.of(activation("accounts:0", 0, 900), activation("accounts:1", 0, 900)));
 
     ActivationLog log =
-        new ActivationLog(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, runs, List.of(), null)
+        new ActivationLog(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, activations, List.of(), null)
             .bounded();
 
     assertThat(log.completeFrom()).isEqualTo(Instant.ofEpochSecond(2));

@@ -1,10 +1,10 @@
 package io.pacekeeper.store.json;
 
-import io.pacekeeper.core.runs.ActivationLog;
-import io.pacekeeper.core.runs.ActivationLog.LeaseStop;
-import io.pacekeeper.core.runs.ActivationLog.Run;
-import io.pacekeeper.core.runs.ActivationLog.Stamp;
-import io.pacekeeper.core.runs.DepartedNode;
+import io.pacekeeper.core.activations.ActivationLog;
+import io.pacekeeper.core.activations.ActivationLog.LeaseStop;
+import io.pacekeeper.core.activations.ActivationLog.LoggedActivation;
+import io.pacekeeper.core.activations.ActivationLog.Stamp;
+import io.pacekeeper.core.activations.DepartedNode;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ final class ActivationLogFormat {
                 "servicesCompleteFrom",
                 log.servicesCompleteFrom().toEpochMilli(),
                 log.completeFrom().toEpochMilli())
-            .array("runs", log.runs(), ActivationLogFormat::run)
+            .array("runs", log.activations(), ActivationLogFormat::activation)
             .array(
                 "leaseStops",
                 log.leaseStops(),
@@ -72,7 +72,7 @@ final class ActivationLogFormat {
         time(fields, "begun"),
         Instant.ofEpochMilli(complete),
         Instant.ofEpochMilli(fields.number("servicesCompleteFrom", complete)),
-        fields.array("runs", ActivationLogFormat::run),
+        fields.array("runs", ActivationLogFormat::activation),
         fields.array("leaseStops", stop -> new LeaseStop(time(stop, "at"), stop.text("text"))),
         stamp == null
             ? null
@@ -80,16 +80,16 @@ final class ActivationLogFormat {
                 time(stamp, "at"), stamp.integer("leaseVersion"), stamp.duration("renewEvery")));
   }
 
-  private static void run(JsonWriter out, Run run) {
-    out.text("resource", run.resource())
-        .number("from", run.from().toEpochMilli())
-        .number("until", run.until().toEpochMilli())
-        .number("over", run.over().toEpochMilli(), run.until().toEpochMilli());
+  private static void activation(JsonWriter out, LoggedActivation activation) {
+    out.text("resource", activation.resource())
+        .number("from", activation.from().toEpochMilli())
+        .number("until", activation.until().toEpochMilli())
+        .number("over", activation.over().toEpochMilli(), activation.until().toEpochMilli());
   }
 
-  private static Run run(JsonReader fields) {
+  private static LoggedActivation activation(JsonReader fields) {
     Instant until = time(fields, "until");
-    return new Run(
+    return new LoggedActivation(
         fields.text("resource"),
         time(fields, "from"),
         until,

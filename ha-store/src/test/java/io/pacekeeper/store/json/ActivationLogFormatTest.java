@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.core.activations.ActivationLog;
+import io.pacekeeper.core.activations.ActivationLog.LoggedActivation;
+import io.pacekeeper.core.activations.DepartedNode;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.ReportDocument;
-import io.pacekeeper.core.runs.ActivationLog;
-import io.pacekeeper.core.runs.ActivationLog.Run;
-import io.pacekeeper.core.runs.DepartedNode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -25,8 +25,8 @@ class ActivationLogFormatTest {
           AT.plusSeconds(1),
           AT,
           List.of(
-              new Run("ledger", AT, AT.plusSeconds(2), AT.plusSeconds(2)),
-              Run.possible("shard:1", Instant.EPOCH, AT)),
+              new LoggedActivation("ledger", AT, AT.plusSeconds(2), AT.plusSeconds(2)),
+              LoggedActivation.possible("shard:1", Instant.EPOCH, AT)),
           List.of(new ActivationLog.LeaseStop(AT, "node1 stops ledger: its lease was taken away")),
           new ActivationLog.Stamp(AT, 17, Duration.ofMillis(2_500)));
   private static final ReportDocument REPORT =

@@ -25,10 +25,10 @@ final class ServiceRecord {
   private final Deque<String> lines = new ArrayDeque<>();
 
   /** The active runs by the name of their subject. */
-  private final SetMultimap<String, Run> byName = LinkedHashMultimap.create();
+  private final SetMultimap<String, RecordedActivation> byName = LinkedHashMultimap.create();
 
   /** The same by the id that stands for their subject. */
-  private final SetMultimap<String, Run> byId = LinkedHashMultimap.create();
+  private final SetMultimap<String, RecordedActivation> byId = LinkedHashMultimap.create();
 
   private final Map<String, String> doubles = new TreeMap<>();
   private final Deque<String> failures = new ArrayDeque<>();
@@ -47,13 +47,13 @@ final class ServiceRecord {
     }
   }
 
-  /** One activity of a service on a node, from its beginning until it has surely ended. */
-  static final class Run {
+  /** One activation of a service on a node, from its beginning until it has surely ended. */
+  static final class RecordedActivation {
     private final Subject subject;
     private final String node;
     private final String since;
 
-    private Run(Subject subject, String node, String since) {
+    private RecordedActivation(Subject subject, String node, String since) {
       this.subject = subject;
       this.node = node;
       this.since = since;
@@ -78,10 +78,11 @@ final class ServiceRecord {
    *
    * @param design why it may be active on several nodes; null if it may not
    */
-  synchronized Run begin(Subject subject, String node, @Nullable String design) {
-    Run begun = new Run(subject, node, time());
+  synchronized RecordedActivation begin(Subject subject, String node, @Nullable String design) {
+    RecordedActivation begun = new RecordedActivation(subject, node, time());
     // A deployment can give numbers to a service, which then excludes each of the numbers.
-    for (Run other : Iterables.concat(namedBy(subject.name()), byName.get(subject.id()))) {
+    for (RecordedActivation other :
+        Iterables.concat(namedBy(subject.name()), byName.get(subject.id()))) {
       String text = describe(other, begun);
       doubles.putIfAbsent(subject.name(), design == null ? text : text + ". " + design);
     }
@@ -94,11 +95,11 @@ final class ServiceRecord {
    * Returns the active instances that match a name. The name of an instance matches that instance.
    * The id of a service matches the service and its numbered instances, except replicas.
    */
-  private Set<Run> namedBy(String name) {
+  private Set<RecordedActivation> namedBy(String name) {
     return Sets.union(byId.get(name), byName.get(name));
   }
 
-  private static String describe(Run first, Run second) {
+  private static String describe(RecordedActivation first, RecordedActivation second) {
     return "%s was active on %s (since %s) and on %s (since %s) at the same time"
         .formatted(second.subject.name(), first.node, first.since, second.node, second.since);
   }
@@ -111,7 +112,7 @@ final class ServiceRecord {
     if (!isActive(resource, node)) {
       String elsewhere =
           namedBy(resource).stream()
-              .map(run -> ", while it was active on " + run.node)
+              .map(recorded -> ", while it was active on " + recorded.node)
               .findFirst()
               .orElse("");
       doubles.putIfAbsent(
@@ -122,7 +123,7 @@ final class ServiceRecord {
   }
 
   synchronized boolean isActive(String resource, String node) {
-    return namedBy(resource).stream().anyMatch(run -> run.node.equals(node));
+    return namedBy(resource).stream().anyMatch(recorded -> recorded.node.equals(node));
   }
 
   /**
@@ -143,9 +144,9 @@ final class ServiceRecord {
   }
 
   /** It is not active any more. */
-  synchronized void end(Run run) {
-    byName.remove(run.subject.name(), run);
-    byId.remove(run.subject.id(), run);
+  synchronized void end(RecordedActivation recorded) {
+    byName.remove(recorded.subject.name(), recorded);
+    byId.remove(recorded.subject.id(), recorded);
   }
 
   /** Something happened that must fail the test. */

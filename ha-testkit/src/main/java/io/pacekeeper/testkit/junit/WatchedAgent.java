@@ -20,8 +20,8 @@ final class WatchedAgent implements ResourceAgent {
   private final TestMembership membership;
   private final ServiceRecord record;
   private final ResourceAgent agent;
-  private volatile ServiceRecord.@Nullable Run started;
-  private volatile ServiceRecord.@Nullable Run promoted;
+  private volatile ServiceRecord.@Nullable RecordedActivation started;
+  private volatile ServiceRecord.@Nullable RecordedActivation promoted;
   private volatile @Nullable JobHost job;
   private volatile @Nullable Activation ofStart;
   private volatile @Nullable Activation ofPromotion;
@@ -86,8 +86,8 @@ final class WatchedAgent implements ResourceAgent {
   @Override
   public void demote() throws Exception {
     agent.demote();
-    ServiceRecord.Run run = promoted;
-    afterTasks(ofPromotion, () -> end(run));
+    ServiceRecord.RecordedActivation recorded = promoted;
+    afterTasks(ofPromotion, () -> end(recorded));
   }
 
   @Override
@@ -154,9 +154,9 @@ final class WatchedAgent implements ResourceAgent {
     end(started);
   }
 
-  private void end(ServiceRecord.@Nullable Run run) {
-    if (run != null) {
-      record.end(run);
+  private void end(ServiceRecord.@Nullable RecordedActivation recorded) {
+    if (recorded != null) {
+      record.end(recorded);
     }
   }
 }

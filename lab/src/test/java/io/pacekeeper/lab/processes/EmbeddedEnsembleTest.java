@@ -52,7 +52,7 @@ class EmbeddedEnsembleTest {
   private record Jvm(int id, Process process, Path log) {}
 
   /** A time for which the ledger was open. */
-  private record Run(int id, Instant from, Instant until, long token) {}
+  private record LedgerActivation(int id, Instant from, Instant until, long token) {}
 
   @AfterEach
   void endAll() throws InterruptedException {
@@ -72,11 +72,15 @@ class EmbeddedEnsembleTest {
     stopAll();
     startAll("the restart of all");
 
-    List<Run> runs = runs();
-    assertThat(runs).hasSizeGreaterThanOrEqualTo(KILLS + 3);
-    for (int i = 1; i < runs.size(); i++) {
-      assertThat(runs.get(i).from()).as("%s", runs).isAfterOrEqualTo(runs.get(i - 1).until());
-      assertThat(runs.get(i).token()).as("%s", runs).isGreaterThan(runs.get(i - 1).token());
+    List<LedgerActivation> activations = activations();
+    assertThat(activations).hasSizeGreaterThanOrEqualTo(KILLS + 3);
+    for (int i = 1; i < activations.size(); i++) {
+      assertThat(activations.get(i).from())
+          .as("%s", activations)
+          .isAfterOrEqualTo(activations.get(i - 1).until());
+      assertThat(activations.get(i).token())
+          .as("%s", activations)
+          .isGreaterThan(activations.get(i - 1).token());
     }
   }
 
@@ -91,16 +95,16 @@ class EmbeddedEnsembleTest {
 
   private void killTheLeaderWithTheLedger() throws Exception {
     int leader = IDS.stream().filter(id -> ports.is(id, "leader")).findFirst().orElseThrow();
-    if (lastRun().id() != leader) {
+    if (lastActivation().id() != leader) {
       try (ZooKeeperCluster cluster =
           ZooKeeperCluster.builder(ports.all()).credentialsFile(secret()).connect()) {
         cluster.admin().move("ledger", "node" + leader).apply();
-        SOON.until(() -> lastRun().id() == leader);
+        SOON.until(() -> lastActivation().id() == leader);
         cluster.admin().clear("ledger").apply();
       }
     }
     assertThat(ports.is(leader, "leader")).isTrue();
-    assertThat(lastRun().id()).isEqualTo(leader);
+    assertThat(lastActivation().id()).isEqualTo(leader);
 
     Jvm victim = newest.get(leader);
     Instant kill = Instant.now();
@@ -114,7 +118,7 @@ class EmbeddedEnsembleTest {
   }
 
   private void restartOneAtATime() throws Exception {
-    int first = runs().size();
+    int first = activations().size();
     for (int id : IDS) {
       Instant signal = Instant.now();
       newest.get(id).process().destroy();
@@ -124,13 +128,13 @@ class EmbeddedEnsembleTest {
       start(id);
       awaitWhole();
     }
-    List<Run> runs = runs();
-    for (int i = first; i < runs.size(); i++) {
+    List<LedgerActivation> activations = activations();
+    for (int i = first; i < activations.size(); i++) {
       assertThat(
               report(
                   "closed in the rolling restart",
-                  /* from= */ runs.get(i - 1).until(),
-                  /* until= */ runs.get(i).from()))
+                  /* from= */ activations.get(i - 1).until(),
+                  /* until= */ activations.get(i).from()))
           .isLessThan(FAR_LESS_THAN_A_LEASE);
     }
   }
@@ -144,7 +148,7 @@ class EmbeddedEnsembleTest {
       report("JVM " + id + " ended in the full shutdown", signal, Instant.now());
       assertThat(newest.get(id).log()).content().doesNotContain("is halted", "is killing");
     }
-    assertThat(lastRun().until()).isBefore(Instant.now());
+    assertThat(lastActivation().until()).isBefore(Instant.now());
   }
 
   private Path secret() throws IOException {
@@ -179,7 +183,7 @@ class EmbeddedEnsembleTest {
                   .content()
                   .contains("node" + id + " joined", "companion: ready to write"));
     }
-    SOON.until(() -> lastRun().until().equals(Instant.MAX));
+    SOON.until(() -> lastActivation().until().equals(Instant.MAX));
   }
 
   private static Duration report(String what, Instant from, Instant until) {
@@ -188,34 +192,37 @@ class EmbeddedEnsembleTest {
     return took;
   }
 
-  private Run runAfter(Instant event) {
+  private LedgerActivation runAfter(Instant event) {
     return SOON.until(
-            () -> runs().stream().filter(run -> run.from().isAfter(event)).findFirst(),
+            () ->
+                activations().stream()
+                    .filter(activation -> activation.from().isAfter(event))
+                    .findFirst(),
             found -> found.isPresent())
         .orElseThrow();
   }
 
-  private Run lastRun() throws IOException {
-    List<Run> runs = runs();
-    return runs.get(runs.size() - 1);
+  private LedgerActivation lastActivation() throws IOException {
+    List<LedgerActivation> activations = activations();
+    return activations.get(activations.size() - 1);
   }
 
-  private List<Run> runs() throws IOException {
-    List<Run> runs = new ArrayList<>();
+  private List<LedgerActivation> activations() throws IOException {
+    List<LedgerActivation> activations = new ArrayList<>();
     for (Jvm jvm : jvms) {
       for (var line : LEDGER.matcher(Files.readString(jvm.log())).results().toList()) {
         Instant at = instant(line.group(1));
         if (line.group(2) != null) {
           Instant until = killed.getOrDefault(jvm, Instant.MAX);
-          runs.add(new Run(jvm.id(), at, until, Long.parseLong(line.group(2))));
+          activations.add(new LedgerActivation(jvm.id(), at, until, Long.parseLong(line.group(2))));
         } else {
-          Run last = runs.remove(runs.size() - 1);
-          runs.add(new Run(last.id(), last.from(), at, last.token()));
+          LedgerActivation last = activations.remove(activations.size() - 1);
+          activations.add(new LedgerActivation(last.id(), last.from(), at, last.token()));
         }
       }
     }
-    runs.sort(Comparator.comparing(Run::from));
-    return runs;
+    activations.sort(Comparator.comparing(LedgerActivation::from));
+    return activations;
   }
 
   /** The log has only the time of day. */

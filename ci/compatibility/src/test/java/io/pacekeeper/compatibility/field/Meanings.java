@@ -88,6 +88,7 @@ final class Meanings {
           "/setbacks/due. -> /setbacks/ofDueTime/",
           "/setbacks/held -> /setbacks/heldUntil",
           "/setbacks/withheld. -> /setbacks/withheld/",
+          "/log/runs -> /log/activations",
           "/ledger/\\d+/run -> /ledger/runs",
           "/ledger/\\d+/failure -> /ledger/lastFailure",
           "/ledger/\\d+/off -> /ledger/turnedOff",

@@ -3,14 +3,14 @@ package io.pacekeeper.core.controller.history;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Ordering;
+import io.pacekeeper.core.activations.ActivationLog;
+import io.pacekeeper.core.activations.DepartedNode;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.node.OpenActivations;
-import io.pacekeeper.core.runs.ActivationLog;
-import io.pacekeeper.core.runs.DepartedNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +93,7 @@ final class Departures {
   }
 
   private static int size(DepartedNode one) {
-    return one.log().runs().size() + one.log().leaseStops().size();
+    return one.log().activations().size() + one.log().leaseStops().size();
   }
 
   private static boolean isOver(String node, Documents documents) {

@@ -1,14 +1,14 @@
 package io.pacekeeper.core.controller.history;
 
 import io.pacekeeper.api.internal.FailureBan;
+import io.pacekeeper.core.activations.ActivationLog;
+import io.pacekeeper.core.activations.ActivationLog.LoggedActivation;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.runs.ActivationLog;
-import io.pacekeeper.core.runs.ActivationLog.Run;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,7 +55,7 @@ final class ReportComparison {
           .retainAll(reports.stream().map(one -> one.key().node()).collect(Collectors.toSet()));
     }
     if (!begun) {
-      findLaterRuns();
+      findLaterActivations();
     }
     // Failures from before this node became DC are already in the history.
     List<Note> told = begun ? failures : List.of();
@@ -64,7 +64,7 @@ final class ReportComparison {
   }
 
   /** A new DC may find the last report of a lost node, whose resources have run elsewhere since. */
-  private void findLaterRuns() {
+  private void findLaterActivations() {
     Map<String, Instant> latest = new HashMap<>();
     homes.forEach(
         (resource, home) -> {
@@ -75,10 +75,13 @@ final class ReportComparison {
         });
     seen.forEach(
         (node, report) -> {
-          for (Run run : report.log() == null ? List.<Run>of() : report.log().runs()) {
-            if (run.from().isAfter(latest.getOrDefault(run.resource(), Instant.MAX))) {
-              latest.put(run.resource(), run.from());
-              homes.put(run.resource(), new Home(node, lastToken(run.resource())));
+          for (LoggedActivation activation :
+              report.log() == null ? List.<LoggedActivation>of() : report.log().activations()) {
+            if (activation
+                .from()
+                .isAfter(latest.getOrDefault(activation.resource(), Instant.MAX))) {
+              latest.put(activation.resource(), activation.from());
+              homes.put(activation.resource(), new Home(node, lastToken(activation.resource())));
             }
           }
         });

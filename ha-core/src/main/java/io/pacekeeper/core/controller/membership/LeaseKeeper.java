@@ -253,7 +253,7 @@ public final class LeaseKeeper {
       out.add(new Effect.Halt(why));
     } else if (first && active) {
       out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
-      services.runs().leaseEnds(reason, service -> end(service, policy, now), now.wall());
+      services.activations().leaseEnds(reason, service -> end(service, policy, now), now.wall());
       services.endAll(reason, service -> end(service, policy, now));
     } else if (active) {
       services.endAll("the lease ends", service -> end(service, policy, now));
@@ -323,7 +323,7 @@ public final class LeaseKeeper {
     String pause = pauses.causeOfLeaseEnd();
     String reason = pause == null ? TAKEN : TAKEN + " after " + pause;
     out.publish(new ClusterEvent.LeaseEnding(self.node(), reason));
-    services.runs().leaseEnds(reason, services::stopUnlessKept, now.wall());
+    services.activations().leaseEnds(reason, services::stopUnlessKept, now.wall());
     services.stopAll(reason);
   }
 

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.membership;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.activations.ActivationLog;
 import io.pacekeeper.core.cib.Tickets;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Moment;
@@ -29,7 +30,6 @@ import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingSetup;
 import io.pacekeeper.core.lease.HeldLease;
-import io.pacekeeper.core.runs.ActivationLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -371,11 +371,11 @@ public final class Leaving {
     Stored report = documents.get(self.reportKey);
     boolean matters = !last.locked().isEmpty() || !last.probes().results().isEmpty();
     ReportDocument read = report == null ? null : report.as(ReportDocument.class);
-    ActivationLog log = services.runs().log(now.wall());
+    ActivationLog log = services.activations().log(now.wall());
     if (matters) {
       // The report is written first, so that locks and probes are known when the lease is released.
       steps.add(Transaction.write(self.reportKey, report, last.withLog(log)));
-    } else if (read != null && read.resources().size() <= ActivationLog.MAX_RUNS) {
+    } else if (read != null && read.resources().size() <= ActivationLog.MAX_ACTIVATIONS) {
       // The states stay, because they tell the DC what a plan has moved. Many would delay the plan.
       steps.add(Transaction.write(self.reportKey, report, read.withLog(log)));
     }

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.membership;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.status.Warning;
+import io.pacekeeper.core.activations.ActivationLog;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.ForbiddenOperations;
 import io.pacekeeper.core.controller.resources.LocalResources;
@@ -22,7 +23,6 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.lease.HeldLease;
-import io.pacekeeper.core.runs.ActivationLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,7 +207,9 @@ public final class Reporter {
     ActivationLog former = read == null ? null : read.log();
     if (read != null
         && former != null
-        && states.withLog(services.runs().log(now.wall()).with(former.stamp())).equals(read)) {
+        && states
+            .withLog(services.activations().log(now.wall()).with(former.stamp()))
+            .equals(read)) {
       written = read;
       return;
     }
@@ -234,7 +236,7 @@ public final class Reporter {
     HeldLease lease = lifecycle.lease();
     int version = lease == null ? Integer.MAX_VALUE : lease.version();
     return services
-        .runs()
+        .activations()
         .log(now.wall())
         .with(new ActivationLog.Stamp(now.wall(), version, self.options.lease().renewEvery()));
   }

@@ -1,5 +1,8 @@
 package io.pacekeeper.core.controller.resources;
 
+import io.pacekeeper.core.activations.ActivationLog;
+import io.pacekeeper.core.activations.ActivationLog.LeaseStop;
+import io.pacekeeper.core.activations.ActivationLog.LoggedActivation;
 import io.pacekeeper.core.controller.resources.LocalResources.End;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.NodeLifecycle;
@@ -8,9 +11,6 @@ import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.node.Documents;
 import io.pacekeeper.core.node.OpenActivations;
-import io.pacekeeper.core.runs.ActivationLog;
-import io.pacekeeper.core.runs.ActivationLog.LeaseStop;
-import io.pacekeeper.core.runs.ActivationLog.Run;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +32,7 @@ public final class ActivationRecorder {
 
   private final String node;
   private final Collection<LocalResource> services;
-  private final List<Run> runs = new ArrayList<>();
+  private final List<LoggedActivation> activations = new ArrayList<>();
   private final List<LeaseStop> leaseStops = new ArrayList<>();
   private @Nullable Instant begun;
   private Instant completeFrom = Instant.EPOCH;
@@ -75,7 +75,7 @@ public final class ActivationRecorder {
   void ended(LocalResource service, Instant now) {
     Instant since = service.unlogged.end(now);
     if (since != null) {
-      add(new Run(service.id, since, now, now));
+      add(new LoggedActivation(service.id, since, now, now));
     }
   }
 
@@ -83,19 +83,19 @@ public final class ActivationRecorder {
   void stopped(LocalResource service, Instant now) {
     Instant unsure = service.unlogged.stopped();
     if (unsure != null) {
-      add(Run.possible(service.id, unsure, now));
+      add(LoggedActivation.possible(service.id, unsure, now));
     }
   }
 
   /** A probe shows that the resource may have run on this host, and nobody knows since when. */
   void foundLate(LocalResource service, Instant now) {
-    add(Run.possible(service.id, Instant.EPOCH, now));
+    add(LoggedActivation.possible(service.id, Instant.EPOCH, now));
   }
 
-  private void add(Run run) {
-    runs.add(run);
-    if (runs.size() >= 2 * ActivationLog.MAX_RUNS) {
-      log(run.over());
+  private void add(LoggedActivation activation) {
+    activations.add(activation);
+    if (activations.size() >= 2 * ActivationLog.MAX_ACTIVATIONS) {
+      log(activation.over());
     }
   }
 
@@ -145,7 +145,12 @@ public final class ActivationRecorder {
     Instant complete = completeFrom.isAfter(now) ? now : completeFrom;
     ActivationLog log =
         new ActivationLog(
-                begun == null ? now : begun, complete, servicesCompleteFrom, runs, leaseStops, null)
+                begun == null ? now : begun,
+                complete,
+                servicesCompleteFrom,
+                activations,
+                leaseStops,
+                null)
             .bounded();
     set(log);
     return log;
@@ -155,8 +160,8 @@ public final class ActivationRecorder {
     begun = log.begun();
     completeFrom = log.completeFrom();
     servicesCompleteFrom = log.servicesCompleteFrom();
-    runs.clear();
-    runs.addAll(log.runs());
+    activations.clear();
+    activations.addAll(log.activations());
     leaseStops.clear();
     leaseStops.addAll(log.leaseStops());
   }

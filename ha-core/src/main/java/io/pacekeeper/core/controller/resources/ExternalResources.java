@@ -316,7 +316,7 @@ public final class ExternalResources {
     } else {
       Failure stopped = probe.stops() ? service.failures.last() : null;
       if (found.isPossiblyActive() || probe.stops()) {
-        table.runs.foundLate(service, now.wall());
+        table.activations.foundLate(service, now.wall());
       }
       proven(service);
       if (stopped != null) {
@@ -378,7 +378,7 @@ public final class ExternalResources {
       failures.failed(
           service, Operation.MONITOR, OnFail.RESTART, failure.plus(IN_PROBE), now, given);
     } else if (service.phase() == Phase.STARTED) {
-      table.runs.started(service, now.wall());
+      table.activations.started(service, now.wall());
       table.monitors.restart(service, now, given);
       table.out.publish(
           new ClusterEvent.Warned(

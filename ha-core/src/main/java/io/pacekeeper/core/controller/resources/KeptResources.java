@@ -148,7 +148,7 @@ public final class KeptResources {
         table.out.add(new Effect.RevokeActivation(service.id, service.promotion.token()));
       }
       table.out.add(new Effect.RevokeActivation(service.id, service.token()));
-      table.runs.ended(service, now.wall());
+      table.activations.ended(service, now.wall());
       service.becomeUnprobed();
       table.updateActiveCount(service, true);
     }

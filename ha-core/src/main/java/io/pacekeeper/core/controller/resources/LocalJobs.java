@@ -156,7 +156,7 @@ public final class LocalJobs {
     if (managed && job.phase() == Phase.STARTED && !job.isChanging()) {
       job.becomeFailed();
       job.failures.forgetIgnored();
-      table.runs.ended(job, now.wall());
+      table.activations.ended(job, now.wall());
       table.markChanged();
     }
   }

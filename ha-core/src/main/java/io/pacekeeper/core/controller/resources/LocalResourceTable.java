@@ -70,7 +70,7 @@ final class LocalResourceTable {
   final CheckpointTable checkpoints = new CheckpointTable();
   final AwaitedGraces awaitedGraces = new AwaitedGraces(this);
   final HeldGraces graces;
-  final ActivationRecorder runs;
+  final ActivationRecorder activations;
   final LocalJobs jobs = new LocalJobs(this);
   private final int parallel;
   private final Lane starts;
@@ -91,7 +91,7 @@ final class LocalResourceTable {
     this.ends = new Lane(parallel);
     this.out = out;
     this.graces = new HeldGraces(out);
-    this.runs = new ActivationRecorder(node, services.values());
+    this.activations = new ActivationRecorder(node, services.values());
   }
 
   void clear() {
@@ -274,7 +274,7 @@ final class LocalResourceTable {
             effect.callback()),
         now);
     if (operation == Operation.STOP) {
-      runs.ended(service, now.wall());
+      activations.ended(service, now.wall());
     }
     running.put(id, service);
     if (!(effect.callback() instanceof Callback.LongStop)) {

@@ -215,8 +215,8 @@ public final class LocalResources {
     return kept;
   }
 
-  public ActivationRecorder runs() {
-    return table.runs;
+  public ActivationRecorder activations() {
+    return table.activations;
   }
 
   public OrderNumber consumed() {

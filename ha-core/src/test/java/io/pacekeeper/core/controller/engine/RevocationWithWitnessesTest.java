@@ -201,7 +201,7 @@ class RevocationWithWitnessesTest {
 
     assertThat(
             OpenActivations.close(new ClusterDocuments(cache), "n5", true, lost.plusSeconds(5))
-                .runs())
+                .activations())
         .singleElement()
         .matches(run -> !run.until().isAfter(lost));
   }

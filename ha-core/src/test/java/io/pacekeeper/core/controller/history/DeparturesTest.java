@@ -2,13 +2,13 @@ package io.pacekeeper.core.controller.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.core.activations.ActivationLog;
+import io.pacekeeper.core.activations.ActivationLog.LeaseStop;
+import io.pacekeeper.core.activations.DepartedNode;
 import io.pacekeeper.core.controller.state.DocumentCache;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
-import io.pacekeeper.core.runs.ActivationLog;
-import io.pacekeeper.core.runs.ActivationLog.LeaseStop;
-import io.pacekeeper.core.runs.DepartedNode;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.core.activations.ActivationLog;
 import io.pacekeeper.core.admin.Claimable;
 import io.pacekeeper.core.admin.MoveResource;
 import io.pacekeeper.core.admin.Verb;
@@ -19,7 +20,6 @@ import io.pacekeeper.core.document.NoQuorumPolicy;
 import io.pacekeeper.core.document.PlacementOptions;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.TransitionOptions;
-import io.pacekeeper.core.runs.ActivationLog;
 import io.pacekeeper.core.status.ClusterHistory.Event;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.ServiceTimeline;
@@ -261,7 +261,7 @@ class TimelineTest {
   void theHistoryKeepsABoundedNumberOfRunsOfNodesThatHaveGone() {
     start(
         5,
-        IntStream.range(0, ActivationLog.MAX_RUNS)
+        IntStream.range(0, ActivationLog.MAX_ACTIVATIONS)
             .mapToObj(i -> resource("c" + i).cloned(clone -> {}).build().definition())
             .toList());
 
@@ -272,7 +272,7 @@ class TimelineTest {
 
     HistoryDocument history = recording.view().document(DocumentKey.HISTORY, HistoryDocument.class);
     assertThat(history.departed())
-        .extracting(one -> one.log().runs().size())
+        .extracting(one -> one.log().activations().size())
         .containsExactly(0, 100, 100, 100);
     assertThat(history.departed().get(0).log().completeFrom())
         .isCloseTo(history.departed().get(0).at(), within(1, ChronoUnit.MILLIS));
@@ -295,7 +295,7 @@ class TimelineTest {
 
   @Test
   void fullLogsAndAFullHistoryLeaveOutOnlyWhatIsOld() {
-    int many = ActivationLog.MAX_RUNS + 10;
+    int many = ActivationLog.MAX_ACTIVATIONS + 10;
     start(
         2,
         IntStream.range(0, many)
@@ -304,8 +304,8 @@ class TimelineTest {
     standby("node1", true);
     cluster.runFor(ofSeconds(5));
 
-    assertThat(Objects.requireNonNull(report("node1").log()).runs())
-        .hasSize(ActivationLog.MAX_RUNS);
+    assertThat(Objects.requireNonNull(report("node1").log()).activations())
+        .hasSize(ActivationLog.MAX_ACTIVATIONS);
     assertThat(recording.compare().mistakes()).isEmpty();
 
     configure(usual -> withHistoryLimit(usual, 2));
@@ -326,13 +326,13 @@ class TimelineTest {
       cluster.runFor(ofSeconds(2));
     }
     ActivationLog log = Objects.requireNonNull(report("node2").log());
-    ActivationLog.Run dropped = log.runs().get(0);
+    ActivationLog.LoggedActivation dropped = log.activations().get(0);
     ActivationLog rest =
         new ActivationLog(
             log.begun(),
             dropped.over(),
             dropped.over(),
-            log.runs().subList(1, 2),
+            log.activations().subList(1, 2),
             List.of(),
             log.stamp());
 

@@ -1,4 +1,4 @@
-package io.pacekeeper.core.runs;
+package io.pacekeeper.core.activations;
 
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param completeFrom the log contains every activation that ended after this time
  * @param servicesCompleteFrom the log contains every activation of an unsharded service that ended
  *     after this time, which is often earlier than {@code completeFrom}
- * @param runs the activations; a stored log is {@link #bounded}
+ * @param activations the activations that have ended; a stored log is {@link #bounded}
  * @param leaseStops the times at which the node stopped or demoted resources because its lease was
  *     about to expire. They are lost if the JVM ends before it reaches the store again
  * @param stamp when the report was written. If the node is lost, this is used to estimate how long
@@ -33,13 +33,16 @@ public record ActivationLog(
     Instant begun,
     Instant completeFrom,
     Instant servicesCompleteFrom,
-    List<Run> runs,
+    List<LoggedActivation> activations,
     List<LeaseStop> leaseStops,
     @Nullable Stamp stamp) {
   /** How many runs are stored. */
-  public static final int MAX_RUNS = 100;
+  public static final int MAX_ACTIVATIONS = 100;
 
-  /** How many older activations the log may keep beyond {@link #MAX_RUNS}. See {@link #bounded}. */
+  /**
+   * How many older activations the log may keep beyond {@link #MAX_ACTIVATIONS}. See {@link
+   * #bounded}.
+   */
   private static final int MAX_EARLIER = 50;
 
   private static final int MAX_LEASE_STOPS = 10;
@@ -51,8 +54,8 @@ public record ActivationLog(
    * @param until until when it certainly ran; the same as {@code from} if nothing is certain
    * @param over until when it may have run
    */
-  public record Run(String resource, Instant from, Instant until, Instant over) {
-    public Run {
+  public record LoggedActivation(String resource, Instant from, Instant until, Instant over) {
+    public LoggedActivation {
       // A clock may have been set back meanwhile.
       from = millis(from);
       until = millis(until.isBefore(from) ? from : until);
@@ -60,8 +63,8 @@ public record ActivationLog(
     }
 
     /** Returns a time in which a resource may have run. */
-    public static Run possible(String resource, Instant from, Instant over) {
-      return new Run(resource, from, from, over);
+    public static LoggedActivation possible(String resource, Instant from, Instant over) {
+      return new LoggedActivation(resource, from, from, over);
     }
   }
 
@@ -91,7 +94,7 @@ public record ActivationLog(
     completeFrom = millis(completeFrom);
     servicesCompleteFrom =
         millis(servicesCompleteFrom.isAfter(completeFrom) ? completeFrom : servicesCompleteFrom);
-    runs = List.copyOf(runs);
+    activations = List.copyOf(activations);
     leaseStops =
         List.copyOf(
             leaseStops.subList(
@@ -100,58 +103,68 @@ public record ActivationLog(
 
   /** Returns the same with another stamp. */
   public ActivationLog with(@Nullable Stamp other) {
-    return new ActivationLog(begun, completeFrom, servicesCompleteFrom, runs, leaseStops, other);
+    return new ActivationLog(
+        begun, completeFrom, servicesCompleteFrom, activations, leaseStops, other);
   }
 
   /**
-   * Returns a copy that keeps only the {@link #MAX_RUNS} activations that ended last. A service
-   * with many shards could fill the log alone. In that case up to {@link #MAX_EARLIER} older
-   * activations are kept too: those of unsharded services, and one for each set of shards that
-   * ended together.
+   * Returns a copy that keeps only the {@link #MAX_ACTIVATIONS} activations that ended last. A
+   * service with many shards could fill the log alone. In that case up to {@link #MAX_EARLIER}
+   * older activations are kept too: those of unsharded services, and one for each set of shards
+   * that ended together.
    */
   public ActivationLog bounded() {
-    int tooMany = runs.size() - MAX_RUNS;
+    int tooMany = activations.size() - MAX_ACTIVATIONS;
     if (tooMany <= 0) {
       return this;
     }
-    List<Run> sorted = runs.stream().sorted(Comparator.comparing(Run::over)).toList();
-    Set<Run> telling = representatives();
-    List<Run> last = sorted.subList(tooMany, sorted.size());
-    long room = Math.min(MAX_EARLIER, last.stream().filter(run -> !telling.contains(run)).count());
-    List<Run> earlier = sorted.stream().limit(tooMany).filter(telling::contains).toList();
+    List<LoggedActivation> sorted =
+        activations.stream().sorted(Comparator.comparing(LoggedActivation::over)).toList();
+    Set<LoggedActivation> telling = representatives();
+    List<LoggedActivation> last = sorted.subList(tooMany, sorted.size());
+    long room =
+        Math.min(
+            MAX_EARLIER, last.stream().filter(activation -> !telling.contains(activation)).count());
+    List<LoggedActivation> earlier =
+        sorted.stream().limit(tooMany).filter(telling::contains).toList();
     int lost = (int) Math.max(0, earlier.size() - room);
     return new ActivationLog(
         begun,
         latest(completeFrom, sorted.stream().limit(tooMany)),
         latest(
             servicesCompleteFrom,
-            earlier.stream().limit(lost).filter(run -> !InstanceName.isNumbered(run.resource()))),
+            earlier.stream()
+                .limit(lost)
+                .filter(activation -> !InstanceName.isNumbered(activation.resource()))),
         Stream.concat(earlier.stream().skip(lost), last.stream()).toList(),
         leaseStops,
         stamp);
   }
 
-  private static Instant latest(Instant time, Stream<Run> dropped) {
-    return dropped.map(Run::over).reduce(time, BinaryOperator.maxBy(Comparator.naturalOrder()));
+  private static Instant latest(Instant time, Stream<LoggedActivation> dropped) {
+    return dropped
+        .map(LoggedActivation::over)
+        .reduce(time, BinaryOperator.maxBy(Comparator.naturalOrder()));
   }
 
   /**
    * Returns all activations of unsharded resources, and the longest one of each set of shards that
    * ended in the same minute.
    */
-  private Set<Run> representatives() {
-    Set<Run> all = new HashSet<>();
-    Map<List<Object>, Run> longest = new HashMap<>();
-    for (Run run : runs) {
-      if (InstanceName.isNumbered(run.resource())) {
+  private Set<LoggedActivation> representatives() {
+    Set<LoggedActivation> all = new HashSet<>();
+    Map<List<Object>, LoggedActivation> longest = new HashMap<>();
+    for (LoggedActivation activation : activations) {
+      if (InstanceName.isNumbered(activation.resource())) {
         longest.merge(
             List.of(
-                InstanceName.resource(run.resource()), run.over().truncatedTo(ChronoUnit.MINUTES)),
-            run,
+                InstanceName.resource(activation.resource()),
+                activation.over().truncatedTo(ChronoUnit.MINUTES)),
+            activation,
             BinaryOperator.maxBy(
                 Comparator.comparing(one -> Duration.between(one.from(), one.until()))));
       } else {
-        all.add(run);
+        all.add(activation);
       }
     }
     all.addAll(longest.values());

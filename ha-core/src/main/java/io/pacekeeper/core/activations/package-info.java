@@ -4,7 +4,7 @@
  */
 @NullMarked
 @ToolApi
-package io.pacekeeper.core.runs;
+package io.pacekeeper.core.activations;
 
 import io.pacekeeper.api.internal.ToolApi;
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package io.pacekeeper.core.runs;
+package io.pacekeeper.core.activations;
 
 import java.time.Instant;
 
