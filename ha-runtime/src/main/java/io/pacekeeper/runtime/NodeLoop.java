@@ -7,7 +7,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.NodeKnowledge;
 import io.pacekeeper.core.controller.engine.Controller;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.runtime.fencing.Fencer;
 import io.pacekeeper.runtime.health.HealthGauges;
 import io.pacekeeper.runtime.lease.HaltGuard;
@@ -36,7 +36,7 @@ public final class NodeLoop {
    * The objects that execute the effects.
    *
    * @param decider has the scheduler run, and passes its answer to the mailbox
-   * @param runs receives each decision of this node as the DC, and how long it took
+   * @param decisions receives each decision of this node as the DC, and how long it took
    * @param peers the peer port
    */
   public record Handlers(
@@ -47,7 +47,7 @@ public final class NodeLoop {
       HealthGauges gauges,
       BiConsumer<Effect.Decide, Consumer<? super Input>> decider,
       Consumer<? super ClusterEvent> events,
-      BiConsumer<? super SchedulerRun, Duration> runs,
+      BiConsumer<? super SchedulerDecision, Duration> decisions,
       Consumer<? super Effect.Located> located,
       Consumer<? super NodeKnowledge> known,
       Consumer<? super String> finished,
@@ -261,7 +261,7 @@ public final class NodeLoop {
       handlers.known().accept(known.knowledge());
     } else if (effect instanceof Effect.Scheduled scheduled) {
       Duration took = scheduled.waited().plusNanos(clock.now().nanos() - begun.nanos());
-      handlers.runs().accept(scheduled.run(), took);
+      handlers.decisions().accept(scheduled.decision(), took);
     } else if (effect instanceof Effect.Halt halt) {
       handlers.guard().halt(halt);
     } else if (effect instanceof Effect.Finished finished) {

@@ -16,7 +16,7 @@ import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.document.LeaseTimes;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.scheduler.Scheduler;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.StoreClock;
 import io.pacekeeper.runtime.external.AgentHost;
@@ -59,7 +59,7 @@ final class NodeMembership extends AbstractMembership {
   private static final Duration LOOK_FOR_EXITS = Duration.ofMillis(100);
 
   private final RuntimeSettings settings;
-  private final Consumer<? super SchedulerRun> runs;
+  private final Consumer<? super SchedulerDecision> onDecision;
   private final Consumer<@Nullable HaException> onEnd;
   private final NodeCompanion companion;
   private final DeathProofs proofs;
@@ -98,7 +98,7 @@ final class NodeMembership extends AbstractMembership {
   /**
    * Creates a membership; {@link #begin} starts it.
    *
-   * @param runs receives each decision of the scheduler, on the loop's thread
+   * @param onDecision receives each decision of the scheduler, on the loop's thread
    * @param onEnd called when the membership has ended, with the cause if the application did not
    *     ask for it
    */
@@ -106,7 +106,7 @@ final class NodeMembership extends AbstractMembership {
       RuntimeNode owner,
       RuntimeSettings settings,
       List<Resource> resources,
-      Consumer<? super SchedulerRun> runs,
+      Consumer<? super SchedulerDecision> onDecision,
       Consumer<@Nullable HaException> onEnd) {
     super(owner, settings.clock());
     this.layer = settings.layers().get();
@@ -118,7 +118,7 @@ final class NodeMembership extends AbstractMembership {
     this.decisions = new DecisionThread(cluster, Scheduler::schedule);
     this.controller = new Controller(options, IllegalTransitions.LOGGED);
     this.settings = settings;
-    this.runs = runs;
+    this.onDecision = onDecision;
     this.onEnd = onEnd;
     this.warmup = new WarmupThread(cluster, options, layer);
     this.companion = NodeCompanion.of(settings, this::post);
@@ -429,9 +429,9 @@ final class NodeMembership extends AbstractMembership {
     }
   }
 
-  private void decided(SchedulerRun run, Duration took) {
+  private void decided(SchedulerDecision decision, Duration took) {
     observers.decided(took);
-    runs.accept(run);
+    onDecision.accept(decision);
   }
 
   private void knows(NodeKnowledge knowledge) {

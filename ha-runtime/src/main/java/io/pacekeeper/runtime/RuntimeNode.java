@@ -6,7 +6,7 @@ import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.admin.ClusterAdmin;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import io.pacekeeper.runtime.event.AlertRunner;
@@ -188,9 +188,9 @@ final class RuntimeNode extends AbstractNode<NodeMembership> {
     return cause == null ? notStarted() : new IllegalStateException(cause.getMessage(), cause);
   }
 
-  private void scheduled(SchedulerRun run) {
+  private void scheduled(SchedulerDecision decision) {
     if (inputs != null) {
-      inputs.accept(run);
+      inputs.accept(decision);
     }
   }
 

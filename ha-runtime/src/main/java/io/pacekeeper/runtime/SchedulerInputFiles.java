@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime;
 
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.runtime.file.FileProblem;
 import io.pacekeeper.runtime.file.NodeFiles;
 import io.pacekeeper.runtime.log.BackgroundLog;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A separate thread writes the files. If it is too slow, the oldest waiting runs are dropped.
  * Failures are logged and have no other effect.
  */
-final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable {
+final class SchedulerInputFiles implements Consumer<SchedulerDecision>, AutoCloseable {
   private static final BackgroundLog LOG = new BackgroundLog(SchedulerInputFiles.class);
 
   /** The default number of files. */
@@ -53,7 +53,7 @@ final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable
   private final ThreadPoolExecutor writer;
 
   /** Only the writer's thread uses this field and those below. */
-  private @Nullable SchedulerRun last;
+  private @Nullable SchedulerDecision last;
 
   private int next = -1;
   private boolean failing;
@@ -93,9 +93,9 @@ final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable
 
   /** Queues a run. Never blocks. */
   @Override
-  public void accept(SchedulerRun run) {
+  public void accept(SchedulerDecision decision) {
     try {
-      writer.execute(() -> write(run));
+      writer.execute(() -> write(decision));
     } catch (OutOfMemoryError noThread) {
       // The caller is the controller, which must go on.
       LOG.debug("cluster={} there is no thread to save a scheduler input", cluster, noThread);
@@ -112,7 +112,7 @@ final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable
     executor.execute(task);
   }
 
-  private void write(SchedulerRun run) {
+  private void write(SchedulerDecision decision) {
     long count = dropped.getAndSet(0);
     if (count > 0) {
       LOG.warn(
@@ -121,11 +121,11 @@ final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable
           count,
           folder);
     }
-    if (!run.isNewsAfter(last)) {
+    if (!decision.isNewsAfter(last)) {
       return;
     }
     try {
-      byte[] bytes = format.apply(new SavedInput(cluster, RuntimeSettings.version(), run));
+      byte[] bytes = format.apply(new SavedInput(cluster, RuntimeSettings.version(), decision));
       NodeFiles.createFolder(folder);
       if (next < 0) {
         next = begin();
@@ -134,7 +134,7 @@ final class SchedulerInputFiles implements Consumer<SchedulerRun>, AutoCloseable
       next = (number + 1) % max;
       replace(prefix + ".last", Integer.toString(next).getBytes(StandardCharsets.US_ASCII));
       replace(prefix + "-" + number + SUFFIX, bytes);
-      last = run;
+      last = decision;
       failing = false;
     } catch (IOException | RuntimeException e) {
       if (!failing) {

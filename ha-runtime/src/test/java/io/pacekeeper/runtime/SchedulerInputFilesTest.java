@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.core.scheduler.Transition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class SchedulerInputFilesTest {
   @TempDir private Path parent;
 
   private static byte[] order(SavedInput saved) {
-    return String.valueOf(saved.run().order()).getBytes(UTF_8);
+    return String.valueOf(saved.decision().order()).getBytes(UTF_8);
   }
 
   private Path folder() {
@@ -43,14 +43,14 @@ class SchedulerInputFilesTest {
     return new SchedulerInputFiles("shop", "node1", folder(), max, SchedulerInputFilesTest::order);
   }
 
-  private static SchedulerRun run(String order) {
+  private static SchedulerDecision run(String order) {
     return run(order, NOW);
   }
 
-  private static SchedulerRun run(String order, Instant now) {
+  private static SchedulerDecision run(String order, Instant now) {
     SchedulerInput input =
         new SchedulerInput(ConfigDocument.EMPTY, DirectivesDocument.EMPTY, new TreeMap<>(), now);
-    return new SchedulerRun(
+    return new SchedulerDecision(
         "node1", input, new Transition(List.of(), new TreeMap<>(), null), order);
   }
 
@@ -92,7 +92,7 @@ class SchedulerInputFilesTest {
   void aRunWhoseThreadIsMissingOrDiesIsLostAndTheNextOneIsSaved() throws IOException {
     Function<SavedInput, byte[]> format =
         input -> {
-          if (input.run().order().equals("1.2")) {
+          if (input.decision().order().equals("1.2")) {
             // Otherwise Awaitility would hand the error to a test that runs at the same time.
             Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> {});
             throw new OutOfMemoryError("planted by a test");

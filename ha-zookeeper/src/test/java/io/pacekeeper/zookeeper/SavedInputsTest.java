@@ -16,7 +16,7 @@ import io.pacekeeper.core.cib.SchedulerInput;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.scheduler.Scheduler;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.runtime.SavedInput;
 import io.pacekeeper.store.json.SavedInputFormat;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -53,12 +53,12 @@ class SavedInputsTest {
             new TreeMap<>(),
             Instant.EPOCH,
             Set.of("ledger"));
-    SchedulerRun run =
-        new SchedulerRun("node1", input, Scheduler.schedule(input.cib(), input.now()), null);
+    SchedulerDecision decision =
+        new SchedulerDecision("node1", input, Scheduler.schedule(input.cib(), input.now()), null);
 
-    SavedInput read = read(SavedInputFormat.write(new SavedInput("shop", "1.0", run)));
+    SavedInput read = read(SavedInputFormat.write(new SavedInput("shop", "1.0", decision)));
 
-    assertThat(read.run().input().cib().restless()).containsExactly("ledger");
+    assertThat(read.decision().input().cib().restless()).containsExactly("ledger");
   }
 
   @Test
@@ -84,15 +84,15 @@ class SavedInputsTest {
     }
     for (Path file : saved(inputs)) {
       SavedInput saved = read(Files.readAllBytes(file));
-      assertThat(Scheduler.schedule(saved.run().input().cib(), saved.run().input().now()))
-          .isEqualTo(saved.run().decided());
+      assertThat(Scheduler.schedule(saved.decision().input().cib(), saved.decision().input().now()))
+          .isEqualTo(saved.decision().decided());
       assertThat(Files.readString(file)).doesNotContain("horse", "staple", "pdu", "battery");
     }
     assertThat(saved(inputs)).anyMatch(file -> text(file).contains("\"operation\":\"start\""));
   }
 
   private boolean hasFailed(Path file) {
-    return read(bytes(file)).run().input().nodes().values().stream()
+    return read(bytes(file)).decision().input().nodes().values().stream()
         .flatMap(node -> node.resources().values().stream())
         .anyMatch(state -> state.failure() != null);
   }

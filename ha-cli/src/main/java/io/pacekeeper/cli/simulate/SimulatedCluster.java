@@ -11,7 +11,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.policy.report.SimulationText;
 import io.pacekeeper.core.policy.simulate.Change;
 import io.pacekeeper.core.scheduler.Scheduler;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import io.pacekeeper.runtime.SavedInput;
@@ -72,12 +72,12 @@ record SimulatedCluster(
 
   /** Decides again what was decided once; compares that if nothing is to be otherwise. */
   static SimulatedCluster of(SavedInput saved, List<Change> changes, ZoneId zone) {
-    SchedulerRun run = saved.run();
+    SchedulerDecision decision = saved.decision();
     ClusterSimulation simulation =
-        ClusterSimulation.of(run.input().cib(), changes, run.input().now());
+        ClusterSimulation.of(decision.input().cib(), changes, decision.input().now());
     List<String> differences =
         changes.isEmpty()
-            ? DecisionDifferences.between(run.decided(), simulation.inspection().transition())
+            ? DecisionDifferences.between(decision.decided(), simulation.inspection().transition())
             : List.of();
     List<String> remarks = remarks(simulation);
     if (!differences.isEmpty()) {
@@ -92,14 +92,14 @@ record SimulatedCluster(
     String heading =
         "Saved by %s, DC of cluster %s, with version %s%s\n%s"
             .formatted(
-                run.node(),
+                decision.node(),
                 saved.cluster(),
                 saved.version(),
-                run.order() == null
+                decision.order() == null
                     ? ", which did nothing"
-                    : ", which started transition " + run.order(),
-                SimulationText.executionDate(run.input().now().atZone(zone)));
-    return new SimulatedCluster(simulation, run.input().now(), heading, differences, remarks);
+                    : ", which started transition " + decision.order(),
+                SimulationText.executionDate(decision.input().now().atZone(zone)));
+    return new SimulatedCluster(simulation, decision.input().now(), heading, differences, remarks);
   }
 
   private static List<String> remarks(ClusterSimulation simulation) {

@@ -18,7 +18,7 @@ import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.ResourceState;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.Action;
 import io.pacekeeper.core.scheduler.Transition.FenceAction;
@@ -53,22 +53,22 @@ public final class SavedInputFormat {
 
   /** Returns the JSON of a run. */
   public static byte[] write(SavedInput saved) {
-    SchedulerRun run = saved.run();
-    SchedulerInput input = run.input();
+    SchedulerDecision decision = saved.decision();
+    SchedulerInput input = decision.input();
     JsonWriter out =
         JsonWriter.empty()
             .text("type", TYPE)
             .number("format", FORMAT)
             .text("cluster", saved.cluster())
-            .text("node", run.node())
+            .text("node", decision.node())
             .text("version", saved.version())
             .text("at", input.now())
-            .text("order", run.order())
+            .text("order", decision.order())
             .object("config", document(withoutFencing(input.config())))
             .object("directives", document(input.directives()))
             .objects("nodes", input.nodes(), SavedInputFormat::facts)
             .textArray("restless", input.restless())
-            .object("decided", decided(run.decided()));
+            .object("decided", decided(decision.decided()));
     return DocumentFormat.bytes(out.node());
   }
 
@@ -197,13 +197,13 @@ public final class SavedInputFormat {
             fields.objects("nodes", SavedInputFormat::facts),
             fields.instant("at"),
             new TreeSet<>(fields.textArray("restless")));
-    SchedulerRun run =
-        new SchedulerRun(
+    SchedulerDecision decision =
+        new SchedulerDecision(
             fields.text("node"),
             input,
             decided(fields.object("decided")),
             fields.textOrNull("order"));
-    return new SavedInput(fields.text("cluster"), fields.text("version"), run);
+    return new SavedInput(fields.text("cluster"), fields.text("version"), decision);
   }
 
   /** Reads a document, and adds its location to any error. */

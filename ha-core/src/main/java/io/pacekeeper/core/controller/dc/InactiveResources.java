@@ -14,7 +14,7 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -39,7 +39,8 @@ final class InactiveResources {
   /**
    * Looks at a decision without orders, which no failover waits for. Returns when to look again.
    */
-  long look(Draft draft, SchedulerRun run, List<Stored> documents, Outbox out, Moment now) {
+  long look(
+      Draft draft, SchedulerDecision decision, List<Stored> documents, Outbox out, Moment now) {
     Cib cib = draft.cib();
     Set<String> inactive = inactive(cib);
     deadlines.keySet().retainAll(inactive);
@@ -57,10 +58,11 @@ final class InactiveResources {
                 cib.tickets(),
                 draft.members(),
                 Set.copyOf(Maps.filterValues(cib.nodes(), NodeState::standby).keySet()),
-                run.decided().assignment());
+                decision.decided().assignment());
     if (!facts.equals(explained)) {
       explained = facts;
-      out.add(new Effect.Explain(overdue, documents, draft.number.term(), run.node(), now.wall()));
+      out.add(
+          new Effect.Explain(overdue, documents, draft.number.term(), decision.node(), now.wall()));
     }
     return deadlines.values().stream()
         .filter(at -> now.nanos() - at < 0)

@@ -5,7 +5,7 @@ import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.Controller;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.runtime.IllegalTransitions;
 import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.NodeLoop;
@@ -41,7 +41,7 @@ public final class SimulatedProcess {
   private int incarnations;
   private boolean stepping;
   private long wakeDue = Long.MAX_VALUE;
-  private @Nullable SchedulerRun lastRun;
+  private @Nullable SchedulerDecision lastDecision;
   private Effect.Located located = new Effect.Located(List.of());
   private @Nullable LocalView view;
 
@@ -100,10 +100,10 @@ public final class SimulatedProcess {
     }
   }
 
-  private void scheduled(SchedulerRun run) {
-    if (run.isNewsAfter(lastRun)) {
-      lastRun = run;
-      cluster.happen(new Happening.Scheduled(name, run));
+  private void scheduled(SchedulerDecision decision) {
+    if (decision.isNewsAfter(lastDecision)) {
+      lastDecision = decision;
+      cluster.happen(new Happening.Scheduled(name, decision));
     }
   }
 

@@ -1,7 +1,7 @@
 package io.pacekeeper.simulator.invariant;
 
 import io.pacekeeper.core.scheduler.Scheduler;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.core.scheduler.Transition;
 
 /**
@@ -12,14 +12,14 @@ public final class DecisionsCanBeRepeated implements Invariant {
   @Override
   public void check(Happening happening, World world) {
     if (happening instanceof Happening.Scheduled scheduled) {
-      SchedulerRun run = scheduled.run();
-      Transition again = Scheduler.schedule(run.input().cib(), run.input().now());
-      if (!again.equals(run.decided())) {
+      SchedulerDecision decision = scheduled.decision();
+      Transition again = Scheduler.schedule(decision.input().cib(), decision.input().now());
+      if (!again.equals(decision.decided())) {
         throw new InvariantViolation(
             DecisionsCanBeRepeated.class,
             scheduled.process()
                 + " decided "
-                + run.decided()
+                + decision.decided()
                 + ", but of the input that is kept follows "
                 + again);
       }

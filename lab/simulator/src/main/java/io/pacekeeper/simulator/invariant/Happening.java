@@ -6,7 +6,7 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Effect.RunOperation;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingCall;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.testkit.store.DocumentChange;
 import java.util.List;
 import java.util.Locale;
@@ -254,14 +254,14 @@ public sealed interface Happening {
   }
 
   /** What a DC has decided, if there is anything new in it. */
-  record Scheduled(String process, SchedulerRun run) implements Happening {
+  record Scheduled(String process, SchedulerDecision decision) implements Happening {
     @Override
     public String describe() {
       return process
           + " decides: "
-          + run.decided().actions().size()
+          + decision.decided().actions().size()
           + " actions, order "
-          + (run.order() == null ? "none" : run.order());
+          + (decision.order() == null ? "none" : decision.order());
     }
   }
 

@@ -59,9 +59,9 @@ public final class NothingStartsWhileUnclean implements Invariant {
         }
       }
     } else if (happening instanceof Happening.Scheduled scheduled) {
-      String order = scheduled.run().order();
+      String order = scheduled.decision().order();
       if (order != null) {
-        inputs.put(order, scheduled.run().input());
+        inputs.put(order, scheduled.decision().input());
       }
     } else if (happening instanceof Happening.OperationBegan began && began.grantsExclusively()) {
       requireClean(began, world);

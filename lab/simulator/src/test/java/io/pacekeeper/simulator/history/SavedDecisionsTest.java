@@ -3,7 +3,7 @@ package io.pacekeeper.simulator.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.scheduler.Scheduler;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.runtime.SavedInput;
 import io.pacekeeper.simulator.Simulation;
 import io.pacekeeper.simulator.invariant.Happening;
@@ -19,26 +19,26 @@ import org.junit.jupiter.api.Test;
 class SavedDecisionsTest {
   @Test
   void everyDecisionOfAHistoryIsTakenAgainFromWhatIsSavedOfIt() throws IOException {
-    List<SchedulerRun> runs = new ArrayList<>();
+    List<SchedulerDecision> decisions = new ArrayList<>();
     new Simulation(5)
         .keep(
             (happening, world) -> {
               if (happening instanceof Happening.Scheduled scheduled) {
-                runs.add(scheduled.run());
+                decisions.add(scheduled.decision());
               }
             })
         .run();
 
-    assertThat(runs).hasSizeGreaterThan(20);
-    for (SchedulerRun run : runs) {
-      byte[] saved = SavedInputFormat.write(new SavedInput("shop", "1.0", run));
+    assertThat(decisions).hasSizeGreaterThan(20);
+    for (SchedulerDecision decision : decisions) {
+      byte[] saved = SavedInputFormat.write(new SavedInput("shop", "1.0", decision));
       SavedInput read = SavedInputFormat.read(new ByteArrayInputStream(saved));
       assertThat(read.cluster()).isEqualTo("shop");
-      assertThat(read.run().node()).isEqualTo(run.node());
-      assertThat(read.run().order()).isEqualTo(run.order());
-      assertThat(read.run().decided()).isEqualTo(run.decided());
-      assertThat(Scheduler.schedule(read.run().input().cib(), read.run().input().now()))
-          .isEqualTo(run.decided());
+      assertThat(read.decision().node()).isEqualTo(decision.node());
+      assertThat(read.decision().order()).isEqualTo(decision.order());
+      assertThat(read.decision().decided()).isEqualTo(decision.decided());
+      assertThat(Scheduler.schedule(read.decision().input().cib(), read.decision().input().now()))
+          .isEqualTo(decision.decided());
     }
   }
 }

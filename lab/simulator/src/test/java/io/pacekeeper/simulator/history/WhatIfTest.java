@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.policy.simulate.Change;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import io.pacekeeper.simulator.Simulation;
 import io.pacekeeper.simulator.invariant.Happening;
@@ -27,7 +27,7 @@ class WhatIfTest {
         .keep(
             (happening, world) -> {
               if (happening instanceof Happening.Scheduled scheduled) {
-                look(scheduled.run());
+                look(scheduled.decision());
               }
             })
         .run();
@@ -36,16 +36,16 @@ class WhatIfTest {
     assertThat(restless).isZero();
   }
 
-  private void look(SchedulerRun run) {
+  private void look(SchedulerDecision decision) {
     runs++;
-    Cib cib = run.input().cib();
-    ClusterSimulation simulation = ClusterSimulation.of(cib, List.of(), run.input().now());
-    assertThat(simulation.inspection().transition()).isEqualTo(run.decided());
+    Cib cib = decision.input().cib();
+    ClusterSimulation simulation = ClusterSimulation.of(cib, List.of(), decision.input().now());
+    assertThat(simulation.inspection().transition()).isEqualTo(decision.decided());
     assertThat(simulation.summary()).doesNotContain("@", "null");
     restless += simulation.complete() ? 0 : 1;
     for (String node : cib.nodes().keySet()) {
       ClusterSimulation without =
-          ClusterSimulation.of(cib, List.of(new Change.NodeDown(node)), run.input().now());
+          ClusterSimulation.of(cib, List.of(new Change.NodeDown(node)), decision.input().now());
       assertThat(without.cib().nodes().get(node).membership()).isEqualTo(Membership.OFFLINE);
       assertThat(without.outlook()).noneMatch(outlook -> node.equals(outlook.nextNode()));
       restless += without.complete() ? 0 : 1;

@@ -16,7 +16,7 @@ import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ public final class SuccessionPlanner {
   private final Deque<String> waiting = new ArrayDeque<>();
 
   /** The decision behind each plan that was written for the cluster as it is. */
-  private final Map<String, SchedulerRun> decisions = new HashMap<>();
+  private final Map<String, SchedulerDecision> decisions = new HashMap<>();
 
   /**
    * The documents that plans in the store may rest on, as they were first read. Those plans outlive
@@ -147,7 +147,7 @@ public final class SuccessionPlanner {
   }
 
   /** Returns the decision behind the plan of a node, if this DC has made it. */
-  @Nullable SchedulerRun decision(String node) {
+  @Nullable SchedulerDecision decision(String node) {
     return decisions.get(node);
   }
 
@@ -212,7 +212,7 @@ public final class SuccessionPlanner {
     }
     until = Claim.earlier(until, decided.recheckAt());
     plannedNanos = now.nanos();
-    decisions.put(node, new SchedulerRun(self.node(), asked, decided, number.toString()));
+    decisions.put(node, new SchedulerDecision(self.node(), asked, decided, number.toString()));
     resting.basis().forEach(stored -> compared.putIfAbsent(stored.key(), stored));
     return finish(node, resting.plan(node, decided, term, number, until, forLeave));
   }

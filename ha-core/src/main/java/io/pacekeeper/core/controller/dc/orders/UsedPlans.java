@@ -10,7 +10,7 @@ import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.Documents;
-import io.pacekeeper.core.scheduler.SchedulerRun;
+import io.pacekeeper.core.scheduler.SchedulerDecision;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -70,9 +70,9 @@ public final class UsedPlans {
     if (orders.isEmpty()) {
       return;
     }
-    SchedulerRun run = planner.decision(node);
-    if (run != null) {
-      out.add(new Effect.Scheduled(run));
+    SchedulerDecision decision = planner.decision(node);
+    if (decision != null) {
+      out.add(new Effect.Scheduled(decision));
     }
     out.publish(
         TransitionNotes.event(plan.number(), orders, ", as planned for the end of " + node));

@@ -4,7 +4,7 @@ import io.pacekeeper.core.cib.SchedulerInput;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of the scheduler in a live cluster.
+ * One decision of the scheduler in a live cluster.
  *
  * @param node the DC that ran the scheduler
  * @param input the scheduler's input
@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param order the number of the resulting orders, such as {@code 3.17}; null if there was nothing
  *     to order
  */
-public record SchedulerRun(
+public record SchedulerDecision(
     String node, SchedulerInput input, Transition decided, @Nullable String order) {
 
   /**
    * Returns whether this run differs from the previous run in more than its time. The scheduler
    * also runs when nothing has changed.
    */
-  public boolean isNewsAfter(@Nullable SchedulerRun before) {
+  public boolean isNewsAfter(@Nullable SchedulerDecision before) {
     return before == null
         || order != null
         || !node.equals(before.node)
