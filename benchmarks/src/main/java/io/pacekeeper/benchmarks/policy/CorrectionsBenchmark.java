@@ -69,7 +69,7 @@ public class CorrectionsBenchmark {
   @Setup
   public void makeCluster() {
     cib = cib(groups);
-    System.out.println("runs of the engine: " + schedule().engineRuns());
+    System.out.println("runs of the engine: " + schedule().enginePasses());
   }
 
   /** Decides. */

@@ -88,7 +88,7 @@ final class ClusterParts implements MoveTrials {
     boolean whole = part.resources().size() == start.resources().size();
     Search search = whole ? new Search(now, false) : new Search(now, counts);
     SchedulingResult decided = search.decide(part);
-    work += (long) search.runs() * part.resources().size();
+    work += (long) search.passes() * part.resources().size();
     return decided;
   }
 
@@ -115,7 +115,7 @@ final class ClusterParts implements MoveTrials {
 
   private Survey survey(Cib part) {
     Survey survey = Survey.of(MoveTrials.withoutCapacities(part), now);
-    work += (long) survey.runs() * part.resources().size();
+    work += (long) survey.passes() * part.resources().size();
     return survey;
   }
 

@@ -36,9 +36,9 @@ import java.util.stream.Collectors;
  * @param unsettled the ids of the unsettled resources
  * @param counts how many instances of each resource the engine placed on each node. An unrelated
  *     move can change these numbers only for unsettled resources
- * @param runs how often the survey has called the engine
+ * @param passes how often the survey has called the engine
  */
-record Survey(Set<String> unsettled, Recording counts, int runs) {
+record Survey(Set<String> unsettled, Recording counts, int passes) {
   /** Finds the unsettled resources of a cluster. The cluster's options must ignore capacities. */
   static Survey of(Cib cib, Instant now) {
     DecisionIndex index = DecisionIndex.of(cib);
@@ -77,7 +77,7 @@ record Survey(Set<String> unsettled, Recording counts, int runs) {
         unsettled.add(id);
       }
     }
-    return new Survey(unsettled, forwards, 2 + search.runs());
+    return new Survey(unsettled, forwards, 2 + search.passes());
   }
 
   private static boolean isSame(String id, Cib one, Cib other) {

@@ -67,7 +67,7 @@ final class TransitionBuilder {
         Collections.unmodifiableList(graph.actions),
         graph.assignment(),
         Claim.earlier(decided.reported().nextExpiry(), search.recheckAt()),
-        search.runs());
+        search.passes());
   }
 
   private void fence() {

@@ -21,9 +21,9 @@ class SearchTest {
   void aDecisionSaysHowOftenItHasRunTheEngine() {
     String cluster = "node node1\nnode node2\nresource a\nstate a node1 started\n";
 
-    assertThat(Scheduler.schedule(cib(cluster), Scenario.NOW).engineRuns()).isOne();
+    assertThat(Scheduler.schedule(cib(cluster), Scenario.NOW).enginePasses()).isOne();
     assertThat(
-            Scheduler.schedule(cib(cluster + "location a node2 1000"), Scenario.NOW).engineRuns())
+            Scheduler.schedule(cib(cluster + "location a node2 1000"), Scenario.NOW).enginePasses())
         .isGreaterThan(1);
   }
 
@@ -47,7 +47,7 @@ class SearchTest {
 
     SchedulingResult decided = search.decide(cib);
 
-    assertThat(search.runs()).isLessThanOrEqualTo(budget);
+    assertThat(search.passes()).isLessThanOrEqualTo(budget);
     assertThat(decided.steps())
         .filteredOn(step -> !step.ends())
         .extracting(Step::name)

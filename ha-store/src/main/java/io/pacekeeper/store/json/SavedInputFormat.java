@@ -146,7 +146,7 @@ public final class SavedInputFormat {
         .array("actions", transition.actions(), SavedInputFormat::action)
         .texts("assignment", transition.assignment())
         .text("recheckAt", transition.recheckAt())
-        .number("engineRuns", transition.engineRuns(), 0);
+        .number("engineRuns", transition.enginePasses(), 0);
   }
 
   private static void action(JsonWriter out, Action action) {

@@ -75,6 +75,7 @@ final class Meanings {
           "/failed=true -> /cause=failed_start",
           "/halts -> /crashes",
           "^plan/dc -> plan/term",
+          "/engineRuns -> /enginePasses",
           "^input/at -> input/now",
           "^backup/protected -> backup/wasProtected",
           "^(backup/users/\\w+)/role -> $1",

@@ -43,7 +43,7 @@ public final class Search {
   private final boolean listScores;
   private final int budget;
   private final @Nullable TurnCounts others;
-  private int runs;
+  private int passes;
   private @Nullable Instant recheckAt;
 
   /**
@@ -155,7 +155,7 @@ public final class Search {
   /** Runs the engine on another input. */
   SchedulingResult again(DecisionIndex decisionIndex, Pins pins) {
     // One run is kept for the retries, in Correction.conclude.
-    if (runs >= budget - 1) {
+    if (passes >= budget - 1) {
       throw new BudgetUsedUp();
     }
     return run(decisionIndex, pins);
@@ -163,7 +163,7 @@ public final class Search {
 
   /** Runs the engine once, whatever is left of the budget. */
   SchedulingResult run(DecisionIndex decisionIndex, Pins pins) {
-    runs++;
+    passes++;
     ReportedResources reported = ReportedResources.of(decisionIndex, now, pins);
     NodeStatus nodes = NodeStatus.of(decisionIndex, reported);
     return result(
@@ -202,7 +202,7 @@ public final class Search {
   }
 
   /** Returns how often the engine has run. */
-  public int runs() {
-    return runs;
+  public int passes() {
+    return passes;
   }
 }

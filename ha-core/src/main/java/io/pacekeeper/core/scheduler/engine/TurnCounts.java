@@ -51,8 +51,8 @@ public final class TurnCounts {
    * Updates the stored counts for the resources, groups and clones that one call of the engine has
    * placed.
    */
-  public void update(Recording run) {
-    run.counts.forEach(
+  public void update(Recording pass) {
+    pass.counts.forEach(
         (name, now) -> {
           int turn = Objects.requireNonNull(turns.get(name));
           for (int i = turn + 1; i < sums.length; i += i & -i) {
