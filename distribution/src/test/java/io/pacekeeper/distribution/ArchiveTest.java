@@ -22,12 +22,12 @@ class ArchiveTest {
   @TempDir private static Path folder;
   private static Path home;
 
-  private record Run(int status, String output) {}
+  private record Execution(int status, String output) {}
 
   @BeforeAll
   static void unpack() throws Exception {
-    Run tar = run("tar", "xzf", System.getProperty("pk.archive"), "-C", folder.toString());
-    assertThat(tar).isEqualTo(new Run(0, ""));
+    Execution tar = run("tar", "xzf", System.getProperty("pk.archive"), "-C", folder.toString());
+    assertThat(tar).isEqualTo(new Execution(0, ""));
     home = only(folder, "pk-*");
   }
 
@@ -35,7 +35,7 @@ class ArchiveTest {
   void theScriptRunsByALinkAndTheJarAlone() throws Exception {
     Path link = Files.createSymbolicLink(folder.resolve("linked"), home.resolve("bin/pk"));
     String name = home.getFileName().toString();
-    Run version = run(link.toString(), "--version");
+    Execution version = run(link.toString(), "--version");
 
     assertThat(version.status()).isZero();
     assertThat(version.output()).startsWith(name.replaceFirst("-", " ")).hasLineCount(1);
@@ -61,7 +61,7 @@ class ArchiveTest {
             + " 2>/dev/null; echo ${COMPREPLY[@]}; complete -p pk";
 
     assertThat(run("bash", "-c", script))
-        .isEqualTo(new Run(0, "explain\ncomplete -o default -F _complete_pk pk\n"));
+        .isEqualTo(new Execution(0, "explain\ncomplete -o default -F _complete_pk pk\n"));
   }
 
   @Test
@@ -71,9 +71,9 @@ class ArchiveTest {
     try (BufferedReader lines = server.inputReader()) {
       String address = lines.readLine().replaceFirst("ZooKeeper runs at (.*);.*", "$1");
 
-      Run setup = run(pk, "--zookeeper", address, "cluster", "setup", "shop", "node1");
+      Execution setup = run(pk, "--zookeeper", address, "cluster", "setup", "shop", "node1");
       assertThat(setup.output()).endsWith("Cluster shop has been set up.\n");
-      Run status = run(pk, "--zookeeper", address, "status");
+      Execution status = run(pk, "--zookeeper", address, "status");
       assertThat(status.output()).contains("Cluster name: shop\n", "* node1  OFFLINE");
       assertThat(status.status()).isEqualTo(4);
     } finally {
@@ -103,10 +103,10 @@ class ArchiveTest {
     return process;
   }
 
-  private static Run run(String... command) throws Exception {
+  private static Execution run(String... command) throws Exception {
     Process process = start(command);
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
     assertThat(process.waitFor(60, SECONDS)).isTrue();
-    return new Run(process.exitValue(), output);
+    return new Execution(process.exitValue(), output);
   }
 }

@@ -3,7 +3,7 @@ package io.pacekeeper.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -132,9 +132,9 @@ class PkArchiveTest {
   }
 
   private String pk(String word) throws Exception {
-    ProgramRun run =
-        ProgramRun.of(
-            ProgramRun.builder(
+    ProgramExecution execution =
+        ProgramExecution.of(
+            ProgramExecution.builder(
                 List.of("bash", home + "/bin/pk", word),
                 Map.of(
                     "PATH",
@@ -143,9 +143,9 @@ class PkArchiveTest {
                     archives)),
             "",
             Duration.ofSeconds(30));
-    assertThat(run.err()).isEmpty();
-    assertThat(run.status()).isZero();
-    return run.out();
+    assertThat(execution.err()).isEmpty();
+    assertThat(execution.status()).isZero();
+    return execution.out();
   }
 
   private void program(String name, String script) throws IOException {

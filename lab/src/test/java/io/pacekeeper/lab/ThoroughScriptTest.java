@@ -26,7 +26,7 @@ class ThoroughScriptTest {
 
   @TempDir Path root;
 
-  private record Run(int status, String output) {
+  private record Execution(int status, String output) {
     List<String> passed() {
       return output
           .lines()
@@ -63,10 +63,10 @@ class ThoroughScriptTest {
     makeTooLong("mutants/b");
     waits("mutants/b", Duration.ofDays(7).plusHours(1));
 
-    Run run = thorough("--max-wait", "7");
+    Execution execution = thorough("--max-wait", "7");
 
-    assertThat(run.status()).isEqualTo(1);
-    assertThat(run.output()).contains("OVERDUE: mutants/b ").containsOnlyOnce("OVERDUE");
+    assertThat(execution.status()).isEqualTo(1);
+    assertThat(execution.output()).contains("OVERDUE: mutants/b ").containsOnlyOnce("OVERDUE");
     assertThat(thorough("--max-wait", "8").status()).isZero();
     assertThat(thorough().status()).isZero();
   }
@@ -94,15 +94,15 @@ class ThoroughScriptTest {
         .hasSize(UNITS.size() - first.size())
         .doesNotContainAnyElementsOf(first);
     assertThat(thorough("--once"))
-        .isEqualTo(new Run(0, "== each unit has passed; delete .thorough to begin anew\n"));
+        .isEqualTo(new Execution(0, "== each unit has passed; delete .thorough to begin anew\n"));
   }
 
   @Test
   void aShareThatDoesNotExistIsRefused() throws Exception {
-    Run run = thorough("--share", "3/2");
+    Execution execution = thorough("--share", "3/2");
 
-    assertThat(run.status()).isEqualTo(2);
-    assertThat(run.output()).contains("I at most N");
+    assertThat(execution.status()).isEqualTo(2);
+    assertThat(execution.output()).contains("I at most N");
   }
 
   private void makeTooLong(String unit) throws IOException {
@@ -120,7 +120,7 @@ class ThoroughScriptTest {
     return Files.writeString(file, text + "\n");
   }
 
-  private Run thorough(String... options) throws Exception {
+  private Execution thorough(String... options) throws Exception {
     List<String> command = new ArrayList<>(List.of("bash", root + "/ci/thorough", "mutants"));
     command.addAll(List.of(options));
     Path log = root.resolve("log");
@@ -128,7 +128,7 @@ class ThoroughScriptTest {
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       assertThat(process.waitFor(1, MINUTES)).isTrue();
-      return new Run(process.exitValue(), Files.readString(log));
+      return new Execution(process.exitValue(), Files.readString(log));
     } finally {
       process.destroyForcibly();
     }

@@ -1,6 +1,6 @@
 package io.pacekeeper.benchmarks.failover;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -53,7 +53,7 @@ public final class Machine {
 
   private static String commit() throws IOException, InterruptedException {
     ProcessBuilder git = new ProcessBuilder("git", "describe", "--always", "--dirty");
-    ProgramRun run = ProgramRun.of(git, "", Duration.ofMinutes(1));
-    return run.status() == 0 ? run.out().strip() : "unknown";
+    ProgramExecution execution = ProgramExecution.of(git, "", Duration.ofMinutes(1));
+    return execution.status() == 0 ? execution.out().strip() : "unknown";
   }
 }

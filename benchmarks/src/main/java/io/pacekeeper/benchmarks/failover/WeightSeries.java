@@ -2,7 +2,7 @@ package io.pacekeeper.benchmarks.failover;
 
 import static java.util.Objects.requireNonNull;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.benchmarks.jobs.Peers;
 import io.pacekeeper.benchmarks.outages.PlainNode;
 import io.pacekeeper.programs.Ensemble;
@@ -104,7 +104,7 @@ public final class WeightSeries {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     ProcessBuilder histogram =
         new ProcessBuilder(jcmd, String.valueOf(jvm.pid()), "GC.class_histogram");
-    String text = ProgramRun.of(histogram, "", Duration.ofMinutes(1)).out().strip();
+    String text = ProgramExecution.of(histogram, "", Duration.ofMinutes(1)).out().strip();
     long bytes = Long.parseLong(text.substring(text.lastIndexOf(' ') + 1));
     return new Weight(threads, resident, companion, bytes / 1024.0 / 1024);
   }

@@ -1,6 +1,6 @@
 package io.pacekeeper.benchmarks.figures;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.benchmarks.failover.Comparison;
 import io.pacekeeper.benchmarks.failover.DrivenJvm;
 import io.pacekeeper.benchmarks.failover.EnsembleServer;
@@ -95,10 +95,10 @@ final class PkFigures {
   }
 
   private static String run(ProcessBuilder command) throws Exception {
-    ProgramRun run = ProgramRun.of(command, "", Duration.ofMinutes(2));
-    if (run.status() != 0) {
-      throw new IllegalStateException(command.command() + " has failed: " + run);
+    ProgramExecution execution = ProgramExecution.of(command, "", Duration.ofMinutes(2));
+    if (execution.status() != 0) {
+      throw new IllegalStateException(command.command() + " has failed: " + execution);
     }
-    return run.out();
+    return execution.out();
   }
 }

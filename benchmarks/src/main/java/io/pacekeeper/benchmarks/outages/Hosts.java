@@ -2,7 +2,7 @@ package io.pacekeeper.benchmarks.outages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.benchmarks.failover.DrivenJvm;
 import io.pacekeeper.benchmarks.failover.EnsembleServer;
 import io.pacekeeper.benchmarks.failover.Waits;
@@ -128,10 +128,11 @@ final class Hosts {
   }
 
   private void net(String verb, String host) throws IOException, InterruptedException {
-    ProgramRun run =
-        ProgramRun.of(new ProcessBuilder("lab/net", verb, prefix, host), "", Duration.ofMinutes(1));
-    if (run.status() != 0) {
-      throw new IOException("lab/net " + verb + " failed: " + run.err());
+    ProgramExecution execution =
+        ProgramExecution.of(
+            new ProcessBuilder("lab/net", verb, prefix, host), "", Duration.ofMinutes(1));
+    if (execution.status() != 0) {
+      throw new IOException("lab/net " + verb + " failed: " + execution.err());
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.pacekeeper.benchmarks.outages;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,9 +47,10 @@ final class PostgresServers {
     List<String> command =
         new ArrayList<>(List.of("lab/postgres", prefix, folder.toString(), host));
     command.addAll(List.of(arguments));
-    ProgramRun run = ProgramRun.of(new ProcessBuilder(command), "", Duration.ofMinutes(1));
-    if (run.status() != 0) {
-      throw new IOException(command + " failed: " + run.err());
+    ProgramExecution execution =
+        ProgramExecution.of(new ProcessBuilder(command), "", Duration.ofMinutes(1));
+    if (execution.status() != 0) {
+      throw new IOException(command + " failed: " + execution.err());
     }
   }
 }

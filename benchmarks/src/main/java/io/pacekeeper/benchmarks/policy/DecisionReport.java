@@ -1,6 +1,6 @@
 package io.pacekeeper.benchmarks.policy;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.programs.CrmSimulate;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -153,8 +153,9 @@ public final class DecisionReport {
   }
 
   private static String output(String... command) throws IOException, InterruptedException {
-    ProgramRun run = ProgramRun.of(new ProcessBuilder(command), "", Duration.ofMinutes(1));
-    return run.status() == 0 ? run.out().strip() : "unknown";
+    ProgramExecution execution =
+        ProgramExecution.of(new ProcessBuilder(command), "", Duration.ofMinutes(1));
+    return execution.status() == 0 ? execution.out().strip() : "unknown";
   }
 
   private static void print(String line) {

@@ -1,7 +1,7 @@
 package io.pacekeeper.benchmarks.policy;
 
 import com.google.common.math.Quantiles;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.core.policy.model.PolicyInput;
 import io.pacekeeper.pacemaker.CibWriter;
 import io.pacekeeper.programs.CrmSimulate;
@@ -56,13 +56,15 @@ final class PacemakerTime {
       builder.environment().put("LC_ALL", "C");
       // Its default folder for a working copy exists only where Pacemaker is installed.
       builder.environment().put("CIB_shadow_dir", System.getProperty("java.io.tmpdir"));
-      ProgramRun run = ProgramRun.of(builder, "", Duration.ofSeconds(limitSeconds));
-      if (run.timedOut()) {
+      ProgramExecution execution =
+          ProgramExecution.of(builder, "", Duration.ofSeconds(limitSeconds));
+      if (execution.timedOut()) {
         return null;
       }
-      List<String> lines = run.err().strip().lines().toList();
-      if (run.status() != 0 || lines.isEmpty()) {
-        throw new IOException("crm_simulate ended with " + run.status() + ": " + run.err());
+      List<String> lines = execution.err().strip().lines().toList();
+      if (execution.status() != 0 || lines.isEmpty()) {
+        throw new IOException(
+            "crm_simulate ended with " + execution.status() + ": " + execution.err());
       }
       return 1000 * Double.parseDouble(lines.get(lines.size() - 1));
     } finally {

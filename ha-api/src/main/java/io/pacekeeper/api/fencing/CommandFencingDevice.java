@@ -2,7 +2,7 @@ package io.pacekeeper.api.fencing;
 
 import io.pacekeeper.api.internal.FenceCall;
 import io.pacekeeper.api.internal.UnreliableAgents;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -203,7 +203,7 @@ public final class CommandFencingDevice implements FencingDevice {
       input.putAll(request);
       input.putAll(parameters);
     }
-    return FenceCall.of(ProgramRun.builder(command, variables), input, secrets, timeout);
+    return FenceCall.of(ProgramExecution.builder(command, variables), input, secrets, timeout);
   }
 
   private static String word(FencingAction action) {

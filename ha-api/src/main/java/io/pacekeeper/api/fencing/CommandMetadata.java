@@ -1,7 +1,7 @@
 package io.pacekeeper.api.fencing;
 
 import io.pacekeeper.api.internal.FenceCall;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -54,29 +54,30 @@ record CommandMetadata(String program, Set<String> known, boolean switchesOn) {
     if (!usesLibrary && !text.contains("<resource-agent")) {
       return new CommandMetadata(program, Set.of(), false);
     }
-    ProgramRun run;
+    ProgramExecution execution;
     try {
-      ProcessBuilder agent = ProgramRun.builder(List.of(program), FenceCall.AGENT_VARIABLES);
-      run = ProgramRun.of(agent.redirectErrorStream(true), "action=metadata\n", TIMEOUT);
+      ProcessBuilder agent = ProgramExecution.builder(List.of(program), FenceCall.AGENT_VARIABLES);
+      execution =
+          ProgramExecution.of(agent.redirectErrorStream(true), "action=metadata\n", TIMEOUT);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the agent was interrupted", e);
     }
-    if (run.timedOut()) {
+    if (execution.timedOut()) {
       throw new IOException("the agent does not answer");
     }
     // The library always understands the question. Another script may expect it in another form.
-    if (usesLibrary ? run.status() != 0 : NOT_STARTED.contains(run.status())) {
-      throw new IOException("the agent exits with status " + run.status());
+    if (usesLibrary ? execution.status() != 0 : NOT_STARTED.contains(execution.status())) {
+      throw new IOException("the agent exits with status " + execution.status());
     }
     return new CommandMetadata(
         program,
         PARAMETER
-            .matcher(run.out())
+            .matcher(execution.out())
             .results()
             .map(one -> plain(one.group(1)))
             .collect(Collectors.toSet()),
-        ON.matcher(run.out()).find());
+        ON.matcher(execution.out()).find());
   }
 
   private static String beginning(Path program) throws IOException {

@@ -2,7 +2,7 @@ package io.pacekeeper.api.internal;
 
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.PowerState;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -42,23 +42,23 @@ public record FenceCall(FencingResult result, PowerState power) {
         (name, value) ->
             lines.append(name).append('=').append(requireOneLine(name, value)).append('\n'));
     Duration budget = timeout.minusNanos(Math.min(timeout.toNanos() / 10, MAX_HEADSTART_NANOS));
-    ProgramRun run;
+    ProgramExecution execution;
     try {
-      run = ProgramRun.of(program.redirectErrorStream(true), lines.toString(), budget);
+      execution = ProgramExecution.of(program.redirectErrorStream(true), lines.toString(), budget);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return unknown("it was interrupted and killed");
     }
-    String printed = printed(run.masked(secrets).out());
-    if (run.timedOut()) {
+    String printed = printed(execution.masked(secrets).out());
+    if (execution.timedOut()) {
       return unknown(
           "it did not end within " + timeout.toMillis() + " ms and was killed; " + printed);
     }
-    return run.status() == 0
+    return execution.status() == 0
         ? new FenceCall(FencingResult.succeeded(), PowerState.ON)
         : new FenceCall(
-            FencingResult.failed("exit status " + run.status() + "; " + printed),
-            run.status() == SWITCHED_OFF ? PowerState.OFF : PowerState.UNKNOWN);
+            FencingResult.failed("exit status " + execution.status() + "; " + printed),
+            execution.status() == SWITCHED_OFF ? PowerState.OFF : PowerState.UNKNOWN);
   }
 
   /** Returns a value if it has no line break, after which an agent would read another parameter. */

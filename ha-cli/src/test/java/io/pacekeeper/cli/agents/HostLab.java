@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Lists;
 import com.google.common.io.Resources;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.cli.Run;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -326,11 +326,11 @@ final class HostLab implements AutoCloseable {
   }
 
   private static String run(String... command) throws Exception {
-    ProgramRun run =
-        ProgramRun.of(new ProcessBuilder(command).redirectErrorStream(true), "", TIMEOUT);
-    String output = run.out().strip();
-    assertThat(run.timedOut()).as("%s does not end: %s", List.of(command), output).isFalse();
-    assertThat(run.status()).as("%s: %s", List.of(command), output).isZero();
+    ProgramExecution execution =
+        ProgramExecution.of(new ProcessBuilder(command).redirectErrorStream(true), "", TIMEOUT);
+    String output = execution.out().strip();
+    assertThat(execution.timedOut()).as("%s does not end: %s", List.of(command), output).isFalse();
+    assertThat(execution.status()).as("%s: %s", List.of(command), output).isZero();
     return output;
   }
 

@@ -3,7 +3,7 @@ package io.pacekeeper.runtime.event;
 import io.pacekeeper.api.AlertScript;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.ClusterListener;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.io.IOException;
 import java.time.Instant;
@@ -50,7 +50,7 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
   private final AlertMessage.Maker maker = new AlertMessage.Maker();
   private final AtomicLong sequence = new AtomicLong();
   private final AtomicLong dropped = new AtomicLong();
-  private final ThreadPoolExecutor runs;
+  private final ThreadPoolExecutor executor;
 
   /**
    * Creates a runner.
@@ -71,7 +71,7 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
     this.scripts = List.copyOf(scripts);
     this.clock = clock;
     AtomicLong number = new AtomicLong();
-    this.runs =
+    this.executor =
         new ThreadPoolExecutor(
             threads,
             threads,
@@ -85,7 +85,7 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
               return thread;
             },
             this::makeRoom);
-    runs.allowCoreThreadTimeOut(true);
+    executor.allowCoreThreadTimeOut(true);
   }
 
   /** Queues the alerts for an event. Never blocks. */
@@ -96,7 +96,7 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
       for (AlertScript script : scripts) {
         if (script.kinds().contains(alert.kind())) {
           long number = sequence.incrementAndGet();
-          runs.execute(() -> run(script, alert, number, at));
+          executor.execute(() -> run(script, alert, number, at));
         }
       }
     }
@@ -119,19 +119,20 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
           "cluster={} dropped {} alerts because the alert programs are too slow", cluster, count);
     }
     try {
-      ProgramRun run = ProgramRun.of(program(script, alert, number, at), "", script.timeout());
-      if (run.timedOut()) {
+      ProgramExecution execution =
+          ProgramExecution.of(program(script, alert, number, at), "", script.timeout());
+      if (execution.timedOut()) {
         LOG.warn(
             "cluster={} killed the alert program {} after {} ms",
             cluster,
             script,
             script.timeout().toMillis());
-      } else if (run.status() != 0) {
+      } else if (execution.status() != 0) {
         LOG.warn(
             "cluster={} the alert program {} failed with exit status {}",
             cluster,
             script,
-            run.status());
+            execution.status());
       }
     } catch (IOException | RuntimeException e) {
       LOG.warn(
@@ -154,7 +155,7 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
     environment.put("PACEKEEPER_cluster", cluster);
     environment.put("PACEKEEPER_node", node);
     // No pipes: what the program leaves in the background may print after its end.
-    return ProgramRun.builder(script.command(), environment)
+    return ProgramExecution.builder(script.command(), environment)
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .redirectError(ProcessBuilder.Redirect.DISCARD);
   }
@@ -162,9 +163,9 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
   /** Accepts no more events, and waits up to two seconds for running programs. */
   @Override
   public void close() {
-    runs.shutdown();
+    executor.shutdown();
     try {
-      if (!runs.awaitTermination(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (!executor.awaitTermination(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)) {
         LOG.warn(
             "cluster={} {} has left the cluster while alert programs are still running",
             cluster,

@@ -2,7 +2,7 @@ package io.pacekeeper.zookeeper.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ class ServerClassesTest {
             server,
             folder.toString());
 
-    assertThat(ProgramRun.of(jvm, "", Duration.ofMinutes(1)).status()).isEqualTo(HANDLED);
+    assertThat(ProgramExecution.of(jvm, "", Duration.ofMinutes(1)).status()).isEqualTo(HANDLED);
   }
 
   static final class Application {

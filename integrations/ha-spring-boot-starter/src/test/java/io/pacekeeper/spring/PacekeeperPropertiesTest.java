@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.InputStream;
 import java.lang.reflect.RecordComponent;
 import java.nio.charset.StandardCharsets;
@@ -117,10 +117,12 @@ class PacekeeperPropertiesTest {
             System.getProperty("java.class.path"),
             Unnamed.class.getName());
 
-    ProgramRun run =
-        ProgramRun.of(
-            ProgramRun.builder(command, Map.of("HOSTNAME", "shop-7")), "", Duration.ofMinutes(2));
+    ProgramExecution execution =
+        ProgramExecution.of(
+            ProgramExecution.builder(command, Map.of("HOSTNAME", "shop-7")),
+            "",
+            Duration.ofMinutes(2));
 
-    assertThat(run.out()).as(run.err()).contains("named shop-7");
+    assertThat(execution.out()).as(execution.err()).contains("named shop-7");
   }
 }

@@ -30,13 +30,13 @@ class SiteTest {
   private static final Server SERVER =
       new Server(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
 
-  private record Run(int status, String output) {}
+  private record Execution(int status, String output) {}
 
   @BeforeAll
   static void buildAndServe() throws Exception {
     Browser.program("mkdocs");
     String site = folder.resolve("site").toString();
-    Run build = run(ROOT.resolve("ci/site/run").toString(), "--site-dir", site);
+    Execution build = run(ROOT.resolve("ci/site/run").toString(), "--site-dir", site);
     assertThat(build.status()).as(build.output()).isZero();
 
     ResourceHandler files = new ResourceHandler();
@@ -98,7 +98,7 @@ class SiteTest {
         """,
         StandardOpenOption.APPEND);
 
-    Run build = run(copy.resolve("ci/site/run").toString());
+    Execution build = run(copy.resolve("ci/site/run").toString());
 
     assertThat(build.status()).isNotZero();
     assertThat(build.output())
@@ -118,13 +118,13 @@ class SiteTest {
         "performance.getEntriesByType('resource').filter(it => !it.name.startsWith(origin)).length");
   }
 
-  private static Run run(String... command) throws IOException, InterruptedException {
+  private static Execution run(String... command) throws IOException, InterruptedException {
     Path log = Files.createTempFile(folder, "run", ".log");
     Process process =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       assertThat(process.waitFor(3, MINUTES)).as("%s has ended", command[0]).isTrue();
-      return new Run(process.exitValue(), Files.readString(log));
+      return new Execution(process.exitValue(), Files.readString(log));
     } finally {
       process.destroy();
     }

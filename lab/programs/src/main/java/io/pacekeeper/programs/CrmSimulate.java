@@ -1,7 +1,7 @@
 package io.pacekeeper.programs;
 
 import io.pacekeeper.api.internal.ToolApi;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +85,7 @@ public final class CrmSimulate {
     }
     try {
       ProcessBuilder program = new ProcessBuilder(PROGRAM.toString(), "--version");
-      String text = ProgramRun.of(program, "", Duration.ofMinutes(1)).out();
+      String text = ProgramExecution.of(program, "", Duration.ofMinutes(1)).out();
       String version = text.lines().findFirst().orElse("of no version");
       return version.equals("Pacemaker " + VERSION)
           ? ""

@@ -1,6 +1,6 @@
 package io.pacekeeper.programs;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,15 +55,15 @@ final class PostgresProcess implements AutoCloseable {
 
   /** Runs a program in the folder, to its end. */
   void run(String... command) throws IOException, InterruptedException {
-    ProgramRun run =
-        ProgramRun.of(
+    ProgramExecution execution =
+        ProgramExecution.of(
             new ProcessBuilder(asItsUser(command))
                 .directory(folder.toFile())
                 .redirectErrorStream(true),
             "",
             TIMEOUT);
-    if (run.status() != 0) {
-      throw new IOException(command[0] + " failed or did not end: " + run.out());
+    if (execution.status() != 0) {
+      throw new IOException(command[0] + " failed or did not end: " + execution.out());
     }
   }
 

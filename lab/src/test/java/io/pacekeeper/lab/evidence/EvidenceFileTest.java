@@ -3,7 +3,7 @@ package io.pacekeeper.lab.evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,9 +65,9 @@ class EvidenceFileTest {
             "-cp",
             System.getProperty("java.class.path"),
             PrintClock.class.getName());
-    ProgramRun run = ProgramRun.of(jvm, "", Duration.ofMinutes(1));
-    assertThat(run.status()).as(run.err()).isZero();
-    long other = Long.parseLong(run.out().strip());
+    ProgramExecution execution = ProgramExecution.of(jvm, "", Duration.ofMinutes(1));
+    assertThat(execution.status()).as(execution.err()).isZero();
+    long other = Long.parseLong(execution.out().strip());
 
     assertThat(other).isBetween(before, System.nanoTime());
   }

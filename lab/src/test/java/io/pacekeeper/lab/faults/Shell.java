@@ -1,6 +1,6 @@
 package io.pacekeeper.lab.faults;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -85,15 +85,15 @@ final class Shell {
   private static String output(ProcessBuilder builder) throws IOException {
     List<String> command = List.copyOf(builder.command());
     try {
-      ProgramRun run = ProgramRun.of(builder, "", TIMEOUT);
-      if (run.timedOut()) {
+      ProgramExecution execution = ProgramExecution.of(builder, "", TIMEOUT);
+      if (execution.timedOut()) {
         throw new IOException("does not end: " + command);
       }
       boolean mayFail = command.get(0).equals("timeout");
-      if (run.status() != 0 && !mayFail) {
-        throw new IOException(command + " failed: " + run.out());
+      if (execution.status() != 0 && !mayFail) {
+        throw new IOException(command + " failed: " + execution.out());
       }
-      return run.out().strip();
+      return execution.out().strip();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }

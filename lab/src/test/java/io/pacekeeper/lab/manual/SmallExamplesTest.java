@@ -69,13 +69,15 @@ class SmallExamplesTest {
   @Test
   @DisabledOnOs(OS.WINDOWS)
   void anUnknownNameIsAnsweredWithTheListOfPrograms() throws Exception {
-    ChildJvm.Ended run = run("Leger", "localhost:2181", "node1");
+    ChildJvm.Ended ended = run("Leger", "localhost:2181", "node1");
 
-    assertThat(run.status()).isEqualTo(2);
-    assertThat(run.output()).startsWith("run: there is no example Leger: choose ").hasLineCount(1);
+    assertThat(ended.status()).isEqualTo(2);
+    assertThat(ended.output())
+        .startsWith("run: there is no example Leger: choose ")
+        .hasLineCount(1);
     for (Path example : examples()) {
       if (Files.readString(EXAMPLES.resolve(example)).contains(" main(")) {
-        assertThat(run.output().split("[,\\s]+"))
+        assertThat(ended.output().split("[,\\s]+"))
             .containsOnlyOnce(example.getFileName().toString().replace(".java", ""));
       }
     }
@@ -95,10 +97,10 @@ class SmallExamplesTest {
   void aWrongNumberOfArgumentsGetsOneSentence(String line, String needs) throws Exception {
     String[] words = line.split(" ");
 
-    ChildJvm.Ended run = run(words);
+    ChildJvm.Ended ended = run(words);
 
-    assertThat(run.status()).isEqualTo(2);
-    assertThat(run.output())
+    assertThat(ended.status()).isEqualTo(2);
+    assertThat(ended.output())
         .startsWith("run: " + words[0] + " needs " + needs)
         .endsWith("/" + words[0] + ".java\n")
         .hasLineCount(1);

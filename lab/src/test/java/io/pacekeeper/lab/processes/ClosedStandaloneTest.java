@@ -8,7 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
@@ -77,9 +77,9 @@ class ClosedStandaloneTest {
                 folder.toString())
             .redirectErrorStream(true);
 
-    ProgramRun run = ProgramRun.of(jvm, "", ofMinutes(2));
+    ProgramExecution execution = ProgramExecution.of(jvm, "", ofMinutes(2));
 
-    assertThat(run.status()).as(run.out()).isZero();
-    assertThat(run.out()).contains("the run has SUCCEEDED");
+    assertThat(execution.status()).as(execution.out()).isZero();
+    assertThat(execution.out()).contains("the run has SUCCEEDED");
   }
 }

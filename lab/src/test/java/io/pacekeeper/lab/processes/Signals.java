@@ -1,6 +1,6 @@
 package io.pacekeeper.lab.processes;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -26,7 +26,7 @@ public final class Signals {
         new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "kill", "-" + signal));
     command.addAll(ids);
     try {
-      ProgramRun kill = ProgramRun.of(new ProcessBuilder(command), "", TIMEOUT);
+      ProgramExecution kill = ProgramExecution.of(new ProcessBuilder(command), "", TIMEOUT);
       return kill.status() == 0 && ids.size() == processes.size();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

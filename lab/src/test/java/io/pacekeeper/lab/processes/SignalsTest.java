@@ -3,7 +3,7 @@ package io.pacekeeper.lab.processes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,10 +49,10 @@ class SignalsTest {
     // Without mkdir it can make no group, whatever it accepts.
     freezer.environment().put("PATH", empty.toString());
 
-    ProgramRun run = ProgramRun.of(freezer, "", Duration.ofSeconds(30));
+    ProgramExecution execution = ProgramExecution.of(freezer, "", Duration.ofSeconds(30));
 
-    assertThat(run.err()).startsWith("freezer: the id '" + id + "' is refused");
-    assertThat(run.status()).isEqualTo(2);
+    assertThat(execution.err()).startsWith("freezer: the id '" + id + "' is refused");
+    assertThat(execution.status()).isEqualTo(2);
   }
 
   private static ProcessHandle handle(long id, boolean alive) {

@@ -1,4 +1,4 @@
-/** Runs the programs of fencing devices, alerts and agents. Begin at {@code ProgramRun}. */
+/** Runs the programs of fencing devices, alerts and agents. Begin at {@code ProgramExecution}. */
 @NullMarked
 @ToolApi
 package io.pacekeeper.api.internal.process;

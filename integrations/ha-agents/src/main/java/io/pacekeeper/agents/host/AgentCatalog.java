@@ -2,7 +2,7 @@ package io.pacekeeper.agents.host;
 
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.OperationDefinition;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -105,16 +105,16 @@ public record AgentCatalog(Path ocfRoot, Path fenceAgents, Path systemctl, Path 
             ? new AgentProgram(
                 List.of(program.toString(), "meta-data"), Map.of("OCF_ROOT", ocfRoot.toString()))
             : new AgentProgram(List.of(program.toString()), Map.of());
-    ProgramRun run =
-        ProgramRun.of(
+    ProgramExecution execution =
+        ProgramExecution.of(
             agent.builder(), ocf ? "" : "action=metadata\n", OperationDefinition.DEFAULT_TIMEOUT);
-    if (run.status() != 0) {
+    if (execution.status() != 0) {
       throw new IOException(
-          run.timedOut()
+          execution.timedOut()
               ? "the agent does not answer"
-              : "the agent exits with status " + run.status());
+              : "the agent exits with status " + execution.status());
     }
-    return run.out();
+    return execution.out();
   }
 
   Path program(String name) {

@@ -2,7 +2,7 @@ package io.pacekeeper.agents.host;
 
 import com.google.common.io.Resources;
 import io.pacekeeper.agents.tools.ToolFiles;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.runtime.external.AgentSettings;
 import io.pacekeeper.runtime.file.NodeFiles;
 import java.io.Closeable;
@@ -182,7 +182,7 @@ final class AgentFolder implements Closeable {
     boolean own = provider.equals("pacemaker") && !isSystemWide();
     return Map.of(
         "PATH",
-        tools() + ":" + ProgramRun.PATH,
+        tools() + ":" + ProgramExecution.PATH,
         "HA_SBIN_DIR",
         tools().toString(),
         "HA_RSCTMP",

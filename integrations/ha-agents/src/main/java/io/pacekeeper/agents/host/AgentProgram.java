@@ -1,6 +1,6 @@
 package io.pacekeeper.agents.host;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.api.internal.process.Utf8Environment;
 import io.pacekeeper.runtime.companion.ProcessStat;
 import java.io.File;
@@ -32,10 +32,10 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
    * @param pidFile names the process while it runs. A process that it names already is killed
    *     first: a dead JVM has left it behind.
    */
-  ProgramRun run(Path pidFile, Duration timeout) throws IOException, InterruptedException {
+  ProgramExecution run(Path pidFile, Duration timeout) throws IOException, InterruptedException {
     kill(pidFile);
     // The program waits for a line, so that it cannot act before its process id is noted.
-    return ProgramRun.of(
+    return ProgramExecution.of(
         builder("read -r _ && export PK_ACTION=$$ && "),
         "\n",
         timeout,
@@ -47,7 +47,7 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
   }
 
   private ProcessBuilder builder(String condition) throws IOException {
-    if (!ProgramRun.hasGroups()) {
+    if (!ProgramExecution.hasGroups()) {
       // A part of an action could then outlive its timeout.
       throw new IOException("agents need the program setsid: install util-linux");
     }
@@ -71,7 +71,7 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
             .formatted(condition, restored.isEmpty() ? "" : "env " + restored);
     List<String> all =
         Stream.concat(Stream.of("/bin/sh", "-c", script, "agent"), command.stream()).toList();
-    return ProgramRun.builder(all, variables).directory(new File("/"));
+    return ProgramExecution.builder(all, variables).directory(new File("/"));
   }
 
   /** Returns the variables of the node that are meant for its agents, such as a proxy. */
@@ -100,7 +100,7 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
       }
       Optional<ProcessHandle> process = ProcessHandle.of(pid);
       if (process.isPresent()) {
-        ProgramRun.kill(process.get());
+        ProgramExecution.kill(process.get());
       }
       TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
     }

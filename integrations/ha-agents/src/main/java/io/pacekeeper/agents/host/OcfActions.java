@@ -1,6 +1,6 @@
 package io.pacekeeper.agents.host;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.runtime.external.AgentFailure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
     String level = action.equals("validate-all") ? "10" : "0";
     environment.put(CHECK_LEVEL, environment.getOrDefault("OCF_RESKEY_" + CHECK_LEVEL, level));
     List<String> command = List.of(catalog.program(instance.agent().name()).toString(), action);
-    ProgramRun run =
+    ProgramExecution execution =
         new AgentProgram(command, environment)
             .run(folder.pidFile(instance.name()), timeout)
             .masked(values.secrets());
@@ -65,10 +65,10 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
         "{} of {} exits with status {}: {}{}",
         action,
         instance.name(),
-        run.status(),
-        run.out(),
-        run.err());
-    return new OcfStatus(run.status(), reason(run.err()));
+        execution.status(),
+        execution.out(),
+        execution.err());
+    return new OcfStatus(execution.status(), reason(execution.err()));
   }
 
   private Map<String, String> environment(Instance instance) {

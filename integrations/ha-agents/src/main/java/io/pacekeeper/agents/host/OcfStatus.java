@@ -1,6 +1,6 @@
 package io.pacekeeper.agents.host;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.AgentResult.Recovery;
 import io.pacekeeper.runtime.external.AgentFailure;
@@ -48,13 +48,13 @@ record OcfStatus(int code, String reason) {
   }
 
   AgentFailure failure(Found found) {
-    return new AgentFailure(describe(), recovery(), found, code == ProgramRun.TIMED_OUT);
+    return new AgentFailure(describe(), recovery(), found, code == ProgramExecution.TIMED_OUT);
   }
 
   String describe() {
     String meaning =
         switch (code) {
-          case ProgramRun.TIMED_OUT -> "timed out";
+          case ProgramExecution.TIMED_OUT -> "timed out";
           case SUCCESS -> "running, but not promoted";
           case ERROR -> "error";
           case INVALID_HERE -> "invalid parameter";

@@ -1,6 +1,6 @@
 package io.pacekeeper.agents.host;
 
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import java.io.IOException;
 import java.io.StringReader;
 import java.time.Duration;
@@ -64,7 +64,7 @@ final class SystemdActions {
     }
     // First also for a stop: while the node's own unit is stopping, the order would hold it back.
     override(instance, action.equals("start"), until);
-    ProgramRun result = systemctl(instance, until, action, "--", unit(instance));
+    ProgramExecution result = systemctl(instance, until, action, "--", unit(instance));
     if (result.timedOut()) {
       return new OcfStatus(result.status(), "");
     }
@@ -75,7 +75,7 @@ final class SystemdActions {
     if (action.equals("start") ? state.isSuccess() : inactive) {
       return new OcfStatus(OcfStatus.SUCCESS, "");
     }
-    return state.code() == ProgramRun.TIMED_OUT
+    return state.code() == ProgramExecution.TIMED_OUT
         ? state
         : new OcfStatus(
             OcfStatus.ERROR, result.err().isBlank() ? state.reason() : result.err().strip());
@@ -99,7 +99,7 @@ final class SystemdActions {
         unloaded.add(instance.name());
       }
       if (unloaded.contains(instance.name())) {
-        ProgramRun reload = systemctl(instance, until, "daemon-reload");
+        ProgramExecution reload = systemctl(instance, until, "daemon-reload");
         if (reload.status() != 0) {
           throw new IOException("systemctl daemon-reload has failed: " + reload.err().strip());
         }
@@ -120,7 +120,8 @@ final class SystemdActions {
   private OcfStatus settledState(Instance instance, long until)
       throws IOException, InterruptedException {
     OcfStatus state = state(instance, until);
-    while (state.code() == ProgramRun.TIMED_OUT && until - System.nanoTime() > 2 * POLL_NANOS) {
+    while (state.code() == ProgramExecution.TIMED_OUT
+        && until - System.nanoTime() > 2 * POLL_NANOS) {
       TimeUnit.NANOSECONDS.sleep(POLL_NANOS);
       state = state(instance, until);
     }
@@ -129,7 +130,7 @@ final class SystemdActions {
 
   /** Returns a timeout if there is no result yet. */
   private OcfStatus state(Instance instance, long until) throws IOException, InterruptedException {
-    ProgramRun result =
+    ProgramExecution result =
         systemctl(
             instance, until, "show", "--property=LoadState,ActiveState,Job", "--", unit(instance));
     if (result.timedOut()) {
@@ -150,10 +151,10 @@ final class SystemdActions {
     if (!Set.of("inactive", "failed").contains(state)) {
       boolean pending = state.equals("activating") || state.equals("deactivating");
       return new OcfStatus(
-          pending ? ProgramRun.TIMED_OUT : OcfStatus.ERROR, "the unit is " + state);
+          pending ? ProgramExecution.TIMED_OUT : OcfStatus.ERROR, "the unit is " + state);
     }
     if (!Set.of("", "0").contains(unit.getProperty("Job", ""))) {
-      return new OcfStatus(ProgramRun.TIMED_OUT, "systemd has a job queued for the unit");
+      return new OcfStatus(ProgramExecution.TIMED_OUT, "systemd has a job queued for the unit");
     }
     return load.equals("loaded")
         ? new OcfStatus(OcfStatus.NOT_RUNNING, "the unit is " + state)
@@ -164,7 +165,8 @@ final class SystemdActions {
     return instance.agent().name().substring(PREFIX.length());
   }
 
-  private ProgramRun systemctl(Instance instance, long until, String verb, String... arguments)
+  private ProgramExecution systemctl(
+      Instance instance, long until, String verb, String... arguments)
       throws IOException, InterruptedException {
     List<String> command =
         new ArrayList<>(List.of(catalog.systemctl().toString(), verb, "--no-ask-password"));

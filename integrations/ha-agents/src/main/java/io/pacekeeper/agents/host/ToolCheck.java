@@ -1,7 +1,7 @@
 package io.pacekeeper.agents.host;
 
 import com.google.common.base.Ascii;
-import io.pacekeeper.api.internal.process.ProgramRun;
+import io.pacekeeper.api.internal.process.ProgramExecution;
 import io.pacekeeper.core.status.UnsupportedCalls;
 import java.io.IOException;
 import java.time.Duration;
@@ -39,14 +39,15 @@ final class ToolCheck {
     Map<String, String> environment = new HashMap<>(folder.environment(""));
     environment.put("PK_INSTANCE", "");
     List<String> command = List.of(folder.tools().resolve("crm_node").toString(), "--name");
-    ProgramRun run = ProgramRun.of(new AgentProgram(command, environment).builder(), "", TIMEOUT);
+    ProgramExecution execution =
+        ProgramExecution.of(new AgentProgram(command, environment).builder(), "", TIMEOUT);
     // A tool that waits for its answer does run.
-    passed = run.timedOut() || run.status() == 0;
+    passed = execution.timedOut() || execution.status() == 0;
     if (passed && warned) {
       attributes.accept(UnsupportedCalls.NO_TOOLS, null);
     } else if (!passed && !warned) {
       warned = true;
-      LOG.warn("agents cannot run the cluster tools: {}", run.err().strip());
+      LOG.warn("agents cannot run the cluster tools: {}", execution.err().strip());
       attributes.accept(
           UnsupportedCalls.NO_TOOLS, Ascii.truncate(folder.tools().toString(), MAX_REASON, "..."));
     }

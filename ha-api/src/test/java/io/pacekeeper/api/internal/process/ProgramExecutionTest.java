@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @DisabledOnOs(OS.WINDOWS)
-class ProgramRunTest {
+class ProgramExecutionTest {
   private static final Duration AMPLE = Duration.ofSeconds(30);
 
   /** A process that acts later unless it is killed. */
@@ -27,23 +27,24 @@ class ProgramRunTest {
   @TempDir Path folder;
 
   private ProcessBuilder script(String shell, String script) {
-    return ProgramRun.builder(List.of(shell, "-c", script), Map.of()).directory(folder.toFile());
+    return ProgramExecution.builder(List.of(shell, "-c", script), Map.of())
+        .directory(folder.toFile());
   }
 
-  private ProgramRun run(String script, String input) throws Exception {
-    return ProgramRun.of(script("/bin/sh", script), input, AMPLE);
+  private ProgramExecution run(String script, String input) throws Exception {
+    return ProgramExecution.of(script("/bin/sh", script), input, AMPLE);
   }
 
   @Test
-  void aRunHasTheStatusAndBothOutputsOfTheProgram() throws Exception {
+  void anExecutionHasTheStatusAndBothOutputsOfTheProgram() throws Exception {
     assertThat(run("cat; echo wrong >&2; exit 3", "hello"))
-        .isEqualTo(new ProgramRun(3, "hello", "wrong\n"));
+        .isEqualTo(new ProgramExecution(3, "hello", "wrong\n"));
   }
 
   @Test
   void aProgramGetsSigquit() throws Exception {
     assumeTrue(
-        ProgramRun.hasGroups() && run("env --default-signal=QUIT true", "").status() == 0,
+        ProgramExecution.hasGroups() && run("env --default-signal=QUIT true", "").status() == 0,
         "needs setsid and GNU's env");
 
     assertThat(run("trap 'echo quit' QUIT; kill -s QUIT $$; :", "").out()).isEqualTo("quit\n");
@@ -51,29 +52,31 @@ class ProgramRunTest {
 
   @Test
   void onlyTheEndOfALongOutputIsKept() throws Exception {
-    ProgramRun run = run("yes | head -c 400000; echo end; yes | head -c 400000 >&2", "");
+    ProgramExecution execution =
+        run("yes | head -c 400000; echo end; yes | head -c 400000 >&2", "");
 
-    assertThat(run.out()).hasSize(ProgramRun.MAX_OUTPUT_BYTES).endsWith("y\nend\n");
-    assertThat(run.err()).hasSize(ProgramRun.MAX_OUTPUT_BYTES);
+    assertThat(execution.out()).hasSize(ProgramExecution.MAX_OUTPUT_BYTES).endsWith("y\nend\n");
+    assertThat(execution.err()).hasSize(ProgramExecution.MAX_OUTPUT_BYTES);
   }
 
   @Test
   void aProgramThatPrintsWithoutEndAndNeverReadsStillTimesOut() throws Exception {
-    String input = "x".repeat(ProgramRun.MAX_INPUT_BYTES);
+    String input = "x".repeat(ProgramExecution.MAX_INPUT_BYTES);
 
-    assertThat(ProgramRun.of(script("/bin/sh", "yes"), input, Duration.ofMillis(50)).timedOut())
+    assertThat(
+            ProgramExecution.of(script("/bin/sh", "yes"), input, Duration.ofMillis(50)).timedOut())
         .isTrue();
   }
 
   @Test
   void anInputThatNoPipeHoldsIsRefused() {
-    assertThatThrownBy(() -> run("", "x".repeat(ProgramRun.MAX_INPUT_BYTES + 1)))
+    assertThatThrownBy(() -> run("", "x".repeat(ProgramExecution.MAX_INPUT_BYTES + 1)))
         .hasMessage("the input has 65537 bytes: leave at most 65536");
   }
 
   @Test
   void aTimeoutKillsAChildThatHasLostItsParent() throws Exception {
-    assumeTrue(ProgramRun.hasGroups(), "skipped: setsid is not installed");
+    assumeTrue(ProgramExecution.hasGroups(), "skipped: setsid is not installed");
 
     // The child waits until its parent has ended.
     String orphan = "mkfifo gate; ( (cat gate; " + LATE + ") & ); : >gate; sleep 10";
@@ -83,7 +86,7 @@ class ProgramRunTest {
 
   @Test
   void aTimeoutKillsAChildThatHasLeftTheGroup() throws Exception {
-    assumeTrue(ProgramRun.hasGroups(), "skipped: setsid is not installed");
+    assumeTrue(ProgramExecution.hasGroups(), "skipped: setsid is not installed");
 
     assertThat(printedAfterTimeout(script("/bin/sh", "setsid " + LATE + "; true"))).isEmpty();
   }
@@ -100,7 +103,7 @@ class ProgramRunTest {
 
     assertThatThrownBy(
             () ->
-                ProgramRun.of(
+                ProgramExecution.of(
                     program,
                     "",
                     AMPLE,
@@ -116,8 +119,8 @@ class ProgramRunTest {
   private List<String> printedAfterTimeout(ProcessBuilder program) throws Exception {
     assertThat(run("mkfifo pipe", "").status()).isZero();
     AtomicReference<BufferedReader> pipe = new AtomicReference<>();
-    ProgramRun run =
-        ProgramRun.of(
+    ProgramExecution execution =
+        ProgramExecution.of(
             program,
             "",
             Duration.ofMillis(1),
@@ -126,7 +129,7 @@ class ProgramRunTest {
               assertThat(pipe.get().readLine()).isEqualTo("ready");
             });
     try (BufferedReader rest = pipe.get()) {
-      assertThat(run.timedOut()).isTrue();
+      assertThat(execution.timedOut()).isTrue();
       return rest.lines().toList();
     }
   }

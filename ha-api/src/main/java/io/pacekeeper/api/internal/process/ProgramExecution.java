@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One run of a program to its end. A timeout or an interrupt kills the program, its descendants and
- * its process group. It has a group of its own if its path is absolute and the host has {@code
- * setsid}; without one, a process whose parent has ended is not found.
+ * One execution of a program to its end. A timeout or an interrupt kills the program, its
+ * descendants and its process group. It has a group of its own if its path is absolute and the host
+ * has {@code setsid}; without one, a process whose parent has ended is not found.
  *
  * <p>The calling thread reads the output, so that a full pipe never blocks the program. It waits
  * for the end of the program, not of the output, because a daemon can keep that open.
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param out the end of the standard output
  * @param err the end of the standard error
  */
-public record ProgramRun(int status, String out, String err) {
+public record ProgramExecution(int status, String out, String err) {
   /** The status of a program that was killed after its timeout. */
   public static final int TIMED_OUT = -1;
 
@@ -62,13 +62,13 @@ public record ProgramRun(int status, String out, String err) {
   }
 
   /** Runs a program with a standard input. The builder cannot be used again. */
-  public static ProgramRun of(ProcessBuilder program, String input, Duration timeout)
+  public static ProgramExecution of(ProcessBuilder program, String input, Duration timeout)
       throws IOException, InterruptedException {
     return of(program, input, timeout, pid -> {});
   }
 
   /** Runs a program, and reports its process id first. */
-  public static ProgramRun of(
+  public static ProgramExecution of(
       ProcessBuilder program, String input, Duration timeout, StartListener listener)
       throws IOException, InterruptedException {
     byte[] bytes = input.getBytes(StandardCharsets.UTF_8);
@@ -87,9 +87,9 @@ public record ProgramRun(int status, String out, String err) {
       try {
         listener.started(process.pid());
         write(process, bytes);
-        ProgramRun run = await(process, new Tail(out), new Tail(err), until);
-        ended = !run.timedOut();
-        return run;
+        ProgramExecution execution = await(process, new Tail(out), new Tail(err), until);
+        ended = !execution.timedOut();
+        return execution;
       } finally {
         // Before the pipes are closed: that can end the program, and make orphans of its children.
         if (!ended) {
@@ -105,13 +105,15 @@ public record ProgramRun(int status, String out, String err) {
   }
 
   /** Returns this run with asterisks in place of passwords in its output. */
-  public ProgramRun masked(Collection<String> secrets) {
-    ProgramRun run = this;
+  public ProgramExecution masked(Collection<String> secrets) {
+    ProgramExecution execution = this;
     // One password can be a part of another.
     for (String secret : secrets.stream().sorted(comparingInt(each -> -each.length())).toList()) {
-      run = new ProgramRun(status, run.out.replace(secret, "***"), run.err.replace(secret, "***"));
+      execution =
+          new ProgramExecution(
+              status, execution.out.replace(secret, "***"), execution.err.replace(secret, "***"));
     }
-    return run;
+    return execution;
   }
 
   /** Returns whether programs get a process group of their own on this host. */
@@ -122,7 +124,7 @@ public record ProgramRun(int status, String out, String err) {
   private static Optional<File> setsid() {
     return Stream.of((PATH + ":" + System.getenv().getOrDefault("PATH", "")).split(":"))
         .map(folder -> new File(folder, "setsid"))
-        .filter(ProgramRun::isProgram)
+        .filter(ProgramExecution::isProgram)
         .findFirst();
   }
 
@@ -154,7 +156,7 @@ public record ProgramRun(int status, String out, String err) {
     }
   }
 
-  private static ProgramRun await(Process process, Tail out, Tail err, long until)
+  private static ProgramExecution await(Process process, Tail out, Tail err, long until)
       throws IOException, InterruptedException {
     long pause = POLL_NANOS;
     while (true) {
@@ -163,7 +165,8 @@ public record ProgramRun(int status, String out, String err) {
       // A program that has printed something may be waiting for room in the pipe.
       pause = out.read() + err.read() > 0 ? POLL_NANOS / 20 : POLL_NANOS;
       if (ended || left <= 0) {
-        return new ProgramRun(ended ? process.exitValue() : TIMED_OUT, out.text(), err.text());
+        return new ProgramExecution(
+            ended ? process.exitValue() : TIMED_OUT, out.text(), err.text());
       }
     }
   }
