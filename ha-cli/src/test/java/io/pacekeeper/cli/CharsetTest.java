@@ -60,10 +60,10 @@ class CharsetTest {
 
   @Test
   void anArgumentThatTheJvmCouldNotDecodeIsRefused() {
-    Run run = Run.pk(Map.of(), "node", "attribute", "node1", "city=Z\uFFFD\uFFFDrich");
+    PkCall call = PkCall.pk(Map.of(), "node", "attribute", "node1", "city=Z\uFFFD\uFFFDrich");
 
-    assertThat(run.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
-    assertThat(run.err()).contains("LC_ALL=C.UTF-8").hasLineCount(1);
+    assertThat(call.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
+    assertThat(call.err()).contains("LC_ALL=C.UTF-8").hasLineCount(1);
   }
 
   @ParameterizedTest
@@ -77,8 +77,8 @@ class CharsetTest {
     Path file = Files.writeString(folder.resolve("secret"), "shop:sesame", UTF_16);
     String[] words = ObjectArrays.concat(command.split(" ", -1), file.toString());
 
-    Run run = Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", "127.0.0.1:1"), words);
+    PkCall call = PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", "127.0.0.1:1"), words);
 
-    assertThat(run.err()).contains("save it as UTF-8").doesNotContain("sesame").hasLineCount(1);
+    assertThat(call.err()).contains("save it as UTF-8").doesNotContain("sesame").hasLineCount(1);
   }
 }

@@ -67,8 +67,8 @@ class CheckpointCommandTest {
     MemoryProvider.STORES.remove(ADDRESS).close();
   }
 
-  private static Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), arguments);
+  private static PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), arguments);
   }
 
   @Test

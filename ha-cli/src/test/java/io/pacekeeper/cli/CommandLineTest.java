@@ -39,61 +39,62 @@ class CommandLineTest {
             + " status --help",
       })
   void whatIsNotUnderstoodIsSaidInOneLine(String arguments, String refusal) {
-    Run run = Run.pk(Map.of(), arguments.split(" "));
+    PkCall call = PkCall.pk(Map.of(), arguments.split(" "));
 
-    assertThat(run.err()).isEqualTo(refusal + "\n");
-    assertThat(run.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
-    assertThat(run.out()).isEmpty();
+    assertThat(call.err()).isEqualTo(refusal + "\n");
+    assertThat(call.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
+    assertThat(call.out()).isEmpty();
   }
 
   @Test
   void withoutACommandOneIsAskedFor() {
-    Run run = Run.pk(Map.of());
+    PkCall call = PkCall.pk(Map.of());
 
-    assertThat(run.err())
+    assertThat(call.err())
         .startsWith("pk: missing command, one of: demo, ")
         .contains(", config, ")
         .endsWith("; see pk --help\n");
-    assertThat(run.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
+    assertThat(call.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
   }
 
   @Test
   void helpNamesTheCommandsAndTheOptions() {
-    Run run = Run.pk(Map.of(), "--help");
+    PkCall call = PkCall.pk(Map.of(), "--help");
 
-    assertThat(run.out())
+    assertThat(call.out())
         .contains("demo", "status", "node", "resource", "token", "--zookeeper", "--timeout");
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(Run.pk(Map.of(), "node", "standby", "--help").out()).contains("NODE", "--cluster");
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(PkCall.pk(Map.of(), "node", "standby", "--help").out())
+        .contains("NODE", "--cluster");
   }
 
   @Test
   void anUnreadableTimeoutIsNamed() {
-    Run run = Run.pk(Map.of(), "status", "--timeout", "soon");
+    PkCall call = PkCall.pk(Map.of(), "status", "--timeout", "soon");
 
-    assertThat(run.err())
+    assertThat(call.err())
         .isEqualTo(
             "pk: invalid duration 'soon' for --timeout: write it like 500ms, 20s, 5m, 2h or 7d\n");
-    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
   }
 
   @Test
   void aMissingCredentialsFileIsNamed() {
-    Run run = Run.pk(Map.of("PACEKEEPER_CREDENTIALS_FILE", "/nowhere/login"), "status");
+    PkCall call = PkCall.pk(Map.of("PACEKEEPER_CREDENTIALS_FILE", "/nowhere/login"), "status");
 
-    assertThat(run.err())
+    assertThat(call.err())
         .isEqualTo("pk: cannot read the credentials file /nowhere/login: no such file\n");
-    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
   }
 
   @Test
   void serversThatCannotBeUnderstoodAreDescribed() {
-    Run run = Run.pk(Map.of(), "status", "--zookeeper", "here:there");
+    PkCall call = PkCall.pk(Map.of(), "status", "--zookeeper", "here:there");
 
-    assertThat(run.err())
+    assertThat(call.err())
         .startsWith("pk: the ZooKeeper servers")
         .contains("a port that is no number")
         .hasLineCount(1);
-    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
   }
 }

@@ -56,22 +56,22 @@ class CommandsTest {
 
   @Test
   void statusShowsWhatRunsWhere() {
-    Run run = pk("status");
+    PkCall call = pk("status");
 
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.err()).isEmpty();
-    assertThat(run.out())
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(call.err()).isEmpty();
+    assertThat(call.out())
         .startsWith("Cluster name: shop\n")
         .contains("Current DC: node", "* 2 nodes configured", "* node1", "* node2");
   }
 
   @Test
   void theMembershipIsATable() {
-    Run run = pk("status", "membership");
+    PkCall call = pk("status", "membership");
 
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.err()).isEmpty();
-    assertThat(run.out())
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(call.err()).isEmpty();
+    assertThat(call.out())
         .startsWith("Cluster name: shop\nMembership information\n")
         .containsPattern("Nodeid +Votes +Name +Session +Host +Pid +Since\n")
         .containsPattern("- +0 +node1 \\(local\\) +0x[0-9a-f]+ .* " + ProcessHandle.current().pid())
@@ -123,10 +123,10 @@ class CommandsTest {
 
   @Test
   void aResourceIsExplained() throws Exception {
-    Run run = pk("resource", "explain", "ledger");
+    PkCall call = pk("resource", "explain", "ledger");
 
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.out()).contains("ledger is on node1", "location node1", "node2");
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(call.out()).contains("ledger is on node1", "location node1", "node2");
     assertThat(pk("resource", "explain", "ledger", "node2").out())
         .contains("ledger is on node1")
         .doesNotContain("location node1");
@@ -141,12 +141,12 @@ class CommandsTest {
   void theHistorySaysWhatHappenedAndWhoChangedWhat() throws Exception {
     await().atMost(TIMEOUT).until(() -> pk("history").out().contains(" is DC, term 1\n"));
 
-    Run run = pk("history");
+    PkCall call = pk("history");
     JsonNode json = new ObjectMapper().readTree(pk("history", "--json").out());
 
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.err()).isEmpty();
-    assertThat(run.out())
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(call.err()).isEmpty();
+    assertThat(call.out())
         .containsPattern(
             "(?m)^\\d{4}-\\d\\d-\\d\\d [0-9:.]+ \\S+  change +node. +changed config, via")
         .containsPattern(
@@ -178,10 +178,10 @@ class CommandsTest {
 
   @Test
   void bashIsToldEveryCommand() {
-    Run run = pk("completion", "bash");
+    PkCall call = pk("completion", "bash");
 
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.out()).contains("complete -F _complete_pk", "membership", "--watch");
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(call.out()).contains("complete -F _complete_pk", "membership", "--watch");
     assertThat(pk("completion").err()).startsWith("pk: missing command, one of: bash");
   }
 
@@ -195,7 +195,7 @@ class CommandsTest {
     assertRefused(
         pk("resource", "explain", "ledger", "node9"),
         "pk: unknown node node9; known nodes: node1, node2");
-    Run cluster = pk("status", "--cluster", "ship");
+    PkCall cluster = pk("status", "--cluster", "ship");
     assertThat(cluster.err()).contains("unknown cluster ship").contains("shop").hasLineCount(1);
     assertThat(cluster.status()).isEqualTo(ExitStatus.FAILED);
   }
@@ -204,10 +204,10 @@ class CommandsTest {
   void aZooKeeperThatCannotBeReachedIsNamedInTime() {
     long begun = System.nanoTime();
 
-    Run run = Run.pk(Map.of(), "status", "--zookeeper", "127.0.0.1:1", "--timeout", "1s");
+    PkCall call = PkCall.pk(Map.of(), "status", "--zookeeper", "127.0.0.1:1", "--timeout", "1s");
 
     assertRefused(
-        run,
+        call,
         "pk: ZooKeeper at 127.0.0.1:1 cannot be reached within 1s: connection refused; if the nodes are cut off, too, they stop their services before their leases end, unless they have peers");
     assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(8));
   }
@@ -225,13 +225,13 @@ class CommandsTest {
       assertThat(guarded.name()).isEqualTo("node1");
       String[] status = {"status", "--chroot", chroot, "--cluster", "vault"};
 
-      Run none = pk(status);
-      Run wrong = pk(with(status, "--credentials-file", bad.toString()));
-      Run right = pk(with(status, "--credentials-file", good.toString()));
+      PkCall none = pk(status);
+      PkCall wrong = pk(with(status, "--credentials-file", bad.toString()));
+      PkCall right = pk(with(status, "--credentials-file", good.toString()));
 
       assertThat(right.out()).contains("node1");
       assertThat(right.status()).isIn(ExitStatus.DONE, StatusCommand.DEGRADED);
-      for (Run refused : new Run[] {none, wrong}) {
+      for (PkCall refused : new PkCall[] {none, wrong}) {
         assertThat(refused.err()).startsWith("pk: ").contains("credentials").hasLineCount(1);
         assertThat(refused.status()).isEqualTo(ExitStatus.FAILED);
         assertThat(refused.out()).isEmpty();
@@ -247,8 +247,8 @@ class CommandsTest {
       await().atMost(TIMEOUT).until(() -> pk(with(in, "status")).out().contains("Started node1"));
       overwrite("/damaged/damaged/config", "no json");
 
-      Run status = pk(with(in, "status"));
-      Run explain = pk(with(in, "resource", "explain", "ledger"));
+      PkCall status = pk(with(in, "status"));
+      PkCall explain = pk(with(in, "resource", "explain", "ledger"));
 
       assertThat(status.status()).isEqualTo(StatusCommand.DEGRADED);
       assertThat(status.out()).contains("Warnings:", "config cannot be read");
@@ -265,21 +265,21 @@ class CommandsTest {
       pk(with(in, "resource", "disable", "ledger"));
       overwrite("/torn/torn/directives", "no json");
 
-      Run meta = pk(with(in, "resource", "meta", "ledger", "target-role=Started"));
+      PkCall meta = pk(with(in, "resource", "meta", "ledger", "target-role=Started"));
 
       assertThat(meta.status()).as(meta.err()).isEqualTo(ExitStatus.DONE);
       assertThat(meta.out()).contains("target-role=Started");
     }
   }
 
-  private static void assertRefused(Run run, String refusal) {
-    assertThat(run.err()).isEqualTo(refusal + "\n");
-    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
-    assertThat(run.out()).isEmpty();
+  private static void assertRefused(PkCall call, String refusal) {
+    assertThat(call.err()).isEqualTo(refusal + "\n");
+    assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(call.out()).isEmpty();
   }
 
-  private static Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
+  private static PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
   }
 
   private static String[] with(String[] some, String... more) {

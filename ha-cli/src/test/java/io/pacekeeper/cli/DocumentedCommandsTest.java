@@ -73,7 +73,7 @@ class DocumentedCommandsTest {
 
   private static String help(List<String> command) {
     String[] words = Stream.concat(command.stream(), Stream.of("--help")).toArray(String[]::new);
-    Run run = Run.pk(Map.of(), words);
-    return run.out() + run.err();
+    PkCall call = PkCall.pk(Map.of(), words);
+    return call.out() + call.err();
   }
 }

@@ -111,18 +111,18 @@ class ForbiddingCommandsTest {
   }
 
   private void assertThatEachTimesOut(String... commands) {
-    List<CompletableFuture<Run>> runs = new ArrayList<>();
+    List<CompletableFuture<PkCall>> calls = new ArrayList<>();
     for (String command : commands) {
-      runs.add(
+      calls.add(
           CompletableFuture.supplyAsync(
               () -> pk("--timeout 5s " + command), task -> new Thread(task).start()));
     }
-    assertThat(runs)
+    assertThat(calls)
         .map(CompletableFuture::join)
         .allSatisfy(
-            run -> {
-              assertThat(run.err()).contains("the change is stored", "node2 did not confirm it");
-              assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
+            call -> {
+              assertThat(call.err()).contains("the change is stored", "node2 did not confirm it");
+              assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
             });
   }
 
@@ -130,10 +130,10 @@ class ForbiddingCommandsTest {
   void aCommandWaitsOnlyForTheNodesThatItAffects() {
     addSilentNode(Duration.ofMinutes(1));
 
-    Run run = pk("node maintenance node1");
+    PkCall call = pk("node maintenance node1");
 
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.out()).doesNotContain("node2");
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(call.out()).doesNotContain("node2");
   }
 
   @Test
@@ -170,8 +170,8 @@ class ForbiddingCommandsTest {
     }
   }
 
-  private Run pk(String command) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), command.split(" "));
+  private PkCall pk(String command) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), command.split(" "));
   }
 
   private final class Agent implements ResourceAgent {

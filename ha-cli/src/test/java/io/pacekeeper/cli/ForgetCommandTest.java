@@ -42,31 +42,31 @@ class ForgetCommandTest {
               .join()) {
         await()
             .atMost(TIMEOUT)
-            .until(() -> Run.pk(environment, "status").status() == ExitStatus.DONE);
-        Run run = Run.pk(environment, "resource", "forget", "search");
-        assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
-        assertThat(run.err())
+            .until(() -> PkCall.pk(environment, "status").status() == ExitStatus.DONE);
+        PkCall call = PkCall.pk(environment, "resource", "forget", "search");
+        assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
+        assertThat(call.err())
             .isEqualTo(
                 "pk: search is not forgotten, because node1 has code for it; to stop it, run pk"
                     + " resource disable search\n");
 
-        Run.pk(environment, "resource", "disable", "search");
+        PkCall.pk(environment, "resource", "disable", "search");
         node.remove("search");
         await()
             .atMost(TIMEOUT)
             .untilAsserted(
                 () ->
-                    assertThat(Run.pk(environment, "status").out())
+                    assertThat(PkCall.pk(environment, "status").out())
                         .contains("Dropped Resources:\n  * search: disabled by")
                         .contains("Health: healthy"));
-        run = Run.pk(environment, "resource", "forget", "search", "search");
-        assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-        assertThat(run.out()).isEqualTo("search is forgotten\nsearch is not in the cluster\n");
+        call = PkCall.pk(environment, "resource", "forget", "search", "search");
+        assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+        assertThat(call.out()).isEqualTo("search is forgotten\nsearch is not in the cluster\n");
 
         node.add(resource("search"));
         await()
             .atMost(TIMEOUT)
-            .until(() -> Run.pk(environment, "status").out().contains("search  Started node1"));
+            .until(() -> PkCall.pk(environment, "status").out().contains("search  Started node1"));
       }
     }
   }
@@ -84,13 +84,13 @@ class ForgetCommandTest {
               .resource(Resource.whileOpen("mail", activation -> () -> {}).group("post", 1).build())
               .join()) {
         await().atMost(TIMEOUT).until(() -> node.isActive("mail"));
-        Run.pk(environment, "resource", "ban", "post", "node1");
-        assertThat(Run.pk(environment, "constraint").out()).contains("cli-ban-post-on-node1");
+        PkCall.pk(environment, "resource", "ban", "post", "node1");
+        assertThat(PkCall.pk(environment, "constraint").out()).contains("cli-ban-post-on-node1");
       }
 
-      assertThat(Run.pk(environment, "resource", "forget", "post").out())
+      assertThat(PkCall.pk(environment, "resource", "forget", "post").out())
           .isEqualTo("mail is forgotten\npost is forgotten\n");
-      assertThat(Run.pk(environment, "constraint").out()).doesNotContain("post");
+      assertThat(PkCall.pk(environment, "constraint").out()).doesNotContain("post");
     }
   }
 
@@ -109,14 +109,14 @@ class ForgetCommandTest {
               .join()) {
         await().atMost(TIMEOUT).until(() -> node.isActive("mail"));
       }
-      assertThat(Run.pk(environment, "cluster", "node", "delete", "pod1").err()).isEmpty();
-      assertThat(Run.pk(environment, "history").out())
+      assertThat(PkCall.pk(environment, "cluster", "node", "delete", "pod1").err()).isEmpty();
+      assertThat(PkCall.pk(environment, "history").out())
           .containsOnlyOnce("node delete pod1, via pk cluster node delete");
 
-      Run again = Run.pk(environment, "cluster", "node", "delete", "pod1");
+      PkCall again = PkCall.pk(environment, "cluster", "node", "delete", "pod1");
       assertThat(again.status()).isEqualTo(ExitStatus.DONE);
       assertThat(again.out()).isEqualTo("pod1: already deleted or forgotten\n");
-      assertThat(Run.pk(environment, "cluster", "node", "delete", "pod2").status())
+      assertThat(PkCall.pk(environment, "cluster", "node", "delete", "pod2").status())
           .isEqualTo(ExitStatus.FAILED);
     }
   }

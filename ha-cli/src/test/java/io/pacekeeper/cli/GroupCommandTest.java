@@ -82,14 +82,14 @@ class GroupCommandTest {
     zooKeeper.close();
   }
 
-  private static Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
+  private static PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
   }
 
   private static String done(String... arguments) {
-    Run run = pk(arguments);
-    assertThat(run.status()).as(run.err() + run.out()).isZero();
-    return run.out();
+    PkCall call = pk(arguments);
+    assertThat(call.status()).as(call.err() + call.out()).isZero();
+    return call.out();
   }
 
   private static String other(String resource) {

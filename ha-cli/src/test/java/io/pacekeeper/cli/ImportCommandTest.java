@@ -97,12 +97,15 @@ class ImportCommandTest {
     join("host1");
     join("host2");
 
-    CompletableFuture<Run> running = CompletableFuture.supplyAsync(this::runImport);
+    CompletableFuture<PkCall> running = CompletableFuture.supplyAsync(this::runImport);
     await().until(this::isInMaintenance);
     beginProbes("host1");
     beginProbes("host2");
 
-    assertThat(running).succeedsWithin(Duration.ofSeconds(30)).extracting(Run::err).isEqualTo("");
+    assertThat(running)
+        .succeedsWithin(Duration.ofSeconds(30))
+        .extracting(PkCall::err)
+        .isEqualTo("");
     assertThat(isInMaintenance()).isFalse();
   }
 
@@ -112,12 +115,12 @@ class ImportCommandTest {
     join("host2");
     beginProbes("host1");
 
-    Run run = pk("cluster", "import", "--force", "--timeout", "1s", cib.toString());
+    PkCall call = pk("cluster", "import", "--force", "--timeout", "1s", cib.toString());
 
     assertThat(isInMaintenance())
-        .as("the maintenance while a host is not probed: %s", run.err())
+        .as("the maintenance while a host is not probed: %s", call.err())
         .isTrue();
-    assertThat(run.err()).contains("because host2 did not answer");
+    assertThat(call.err()).contains("because host2 did not answer");
   }
 
   @Test
@@ -174,17 +177,17 @@ class ImportCommandTest {
     return client.view().cib().options().maintenanceMode();
   }
 
-  private Run runImport() {
+  private PkCall runImport() {
     return pk("cluster", "import", "--force", cib.toString());
   }
 
   private static String done(String line) {
-    Run run = pk(line.split(" "));
-    assertThat(run.err()).as(line).isEmpty();
-    return run.out();
+    PkCall call = pk(line.split(" "));
+    assertThat(call.err()).as(line).isEmpty();
+    return call.out();
   }
 
-  private static Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), arguments);
+  private static PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), arguments);
   }
 }

@@ -97,7 +97,7 @@ class InvalidCommandsTest {
   private static void done(String... arguments) {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(() -> assertThat(pk(arguments)).extracting(Run::status).isEqualTo(0));
+        .untilAsserted(() -> assertThat(pk(arguments)).extracting(PkCall::status).isEqualTo(0));
   }
 
   @AfterAll
@@ -126,17 +126,17 @@ class InvalidCommandsTest {
   void endsWithOneSentenceAndChangesNothing(InvalidCommand use) throws IOException {
     Map<DocumentKey, Document> before = documents();
 
-    Run run = pk(use.arguments().toArray(String[]::new));
+    PkCall call = pk(use.arguments().toArray(String[]::new));
 
     assertThat(
-            run.err()
+            call.err()
                 .replace(folder.toString(), "FOLDER")
                 .replace(zooKeeper.connectString(), "SERVERS")
                 .replaceAll(" by \\S+ via", " by USER via")
                 .replaceAll(" at \\d{4}-[-0-9:TZ. ]+(UTC)?", " at TIME"))
         .isEqualTo("pk: " + use.refusal() + "\n");
-    assertThat(run.status()).isEqualTo(use.status());
-    assertThat(run.out()).isEmpty();
+    assertThat(call.status()).isEqualTo(use.status());
+    assertThat(call.out()).isEmpty();
     assertThat(documents()).isEqualTo(before);
   }
 
@@ -144,12 +144,12 @@ class InvalidCommandsTest {
   void aMoveOfAResourceThatIsLeftAloneSaysWhyAndWhatToDo() {
     done("resource", "meta", "ledger", "maintenance=true");
     try {
-      Run run = pk("resource", "move", "ledger", "node2", "--sticky");
-      assertThat(run.err())
+      PkCall call = pk("resource", "move", "ledger", "node2", "--sticky");
+      assertThat(call.err())
           .isEqualTo(
               "pk: nothing changed: ledger cannot move to node2: it is in maintenance; run"
                   + " pk resource meta ledger maintenance=false\n");
-      assertThat(run.status()).isEqualTo(1);
+      assertThat(call.status()).isEqualTo(1);
       assertThat(pk("constraint", "list").out()).doesNotContain("cli-prefer");
     } finally {
       done("resource", "meta", "ledger", "maintenance=");
@@ -185,8 +185,8 @@ class InvalidCommandsTest {
     return documents;
   }
 
-  private static Run pk(String... arguments) {
-    return Run.pk(
+  private static PkCall pk(String... arguments) {
+    return PkCall.pk(
         Map.of(
             "PACEKEEPER_ZOOKEEPER",
             zooKeeper.connectString(),

@@ -70,7 +70,7 @@ class LateWarningTest {
       } while (status.warnings().stream().noneMatch(text -> text.contains("standby")));
       assertThat(status.problems()).anyMatch(problem -> problem.startsWith("no standby of db"));
     }
-    assertThat(Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), "status", "--json").out())
+    assertThat(PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), "status", "--json").out())
         .containsPattern("\"kind\" ?: ?\"no_standby\"");
   }
 

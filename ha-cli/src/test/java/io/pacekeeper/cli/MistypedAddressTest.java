@@ -97,7 +97,7 @@ class MistypedAddressTest {
     for (String typed : damaged(address)) {
       StoreSettings settings = settings(typed);
       if (catchThrowable(() -> settings.provider().check(settings)) != null) {
-        assertThat(Run.pk(Map.of("PACEKEEPER_STORE", typed), "status", "--debug").toString())
+        assertThat(PkCall.pk(Map.of("PACEKEEPER_STORE", typed), "status", "--debug").toString())
             .as(typed)
             .containsIgnoringCase("host:port")
             .doesNotContainIgnoringCase(MARK);
@@ -117,18 +117,19 @@ class MistypedAddressTest {
             List.of("status", "--cluster", address),
             List.of("status", "--timeout=" + address, "--debug"),
             List.of("status", "--credentials-file", address))) {
-      Run run = Run.pk(Map.of(), line.toArray(String[]::new));
+      PkCall call = PkCall.pk(Map.of(), line.toArray(String[]::new));
 
-      assertThat(run.status()).as("%s", line).isNotZero();
-      assertThat(run.toString()).as("%s", line).doesNotContain(MARK);
+      assertThat(call.status()).as("%s", line).isNotZero();
+      assertThat(call.toString()).as("%s", line).doesNotContain(MARK);
     }
   }
 
   @Test
   void credentialsInTheVariableForTheirFileAreNotShown() {
-    Run run = Run.pk(Map.of("PACEKEEPER_CREDENTIALS_FILE", "shop:" + MARK), "status", "--debug");
+    PkCall call =
+        PkCall.pk(Map.of("PACEKEEPER_CREDENTIALS_FILE", "shop:" + MARK), "status", "--debug");
 
-    assertThat(run.err()).contains("use PACEKEEPER_CREDENTIALS").doesNotContain(MARK);
+    assertThat(call.err()).contains("use PACEKEEPER_CREDENTIALS").doesNotContain(MARK);
   }
 
   @Test
@@ -145,10 +146,10 @@ class MistypedAddressTest {
       }
 
       for (String typed : all) {
-        Run run = Run.pk(Map.of("PACEKEEPER_STORE", typed), "status", "--debug");
+        PkCall call = PkCall.pk(Map.of("PACEKEEPER_STORE", typed), "status", "--debug");
 
-        assertThat(run.status()).as(typed).isNotZero();
-        assertThat(run.toString()).as(typed).doesNotContain(MARK);
+        assertThat(call.status()).as(typed).isNotZero();
+        assertThat(call.toString()).as(typed).doesNotContain(MARK);
       }
     }
   }

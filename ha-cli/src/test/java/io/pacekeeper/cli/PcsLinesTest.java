@@ -81,10 +81,10 @@ class PcsLinesTest {
             .map(word -> word.replace("FOLDER", folder.toString()))
             .toArray(String[]::new);
 
-    Run run = Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), words);
+    PkCall call = PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), words);
 
-    String printed = (run.out() + run.err()).replaceAll("\\s+", " ");
-    assertThat(run.status()).as("%s: %s", cells.get(0), printed).hasToString(cells.get(1));
+    String printed = (call.out() + call.err()).replaceAll("\\s+", " ");
+    assertThat(call.status()).as("%s: %s", cells.get(0), printed).hasToString(cells.get(1));
     for (String text : cells.subList(2, cells.size())) {
       if (text.startsWith("!")) {
         assertThat(printed).as(cells.get(0)).doesNotContain(text.substring(1));

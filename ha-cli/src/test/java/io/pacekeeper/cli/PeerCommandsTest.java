@@ -44,8 +44,8 @@ class PeerCommandsTest {
     List<String> words = new ArrayList<>(List.of("host", "run", "--folder", folder.toString()));
     words.addAll(List.of(("--cluster shop --node host1 --no-credentials " + flags).split(" ")));
 
-    Run run = Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), words.toArray(String[]::new));
+    PkCall call = PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), words.toArray(String[]::new));
 
-    assertThat(run.err()).startsWith("pk: " + reason).hasLineCount(1);
+    assertThat(call.err()).startsWith("pk: " + reason).hasLineCount(1);
   }
 }

@@ -80,8 +80,8 @@ class PkScriptTest {
 
   @Test
   void theFirstCallBuildsAndTheSecondDoesNot() throws Exception {
-    Run first = pk("status", "--json");
-    Run second = pk("status");
+    PkCall first = pk("status", "--json");
+    PkCall second = pk("status");
 
     assertThat(first.err()).startsWith("pk: building Pacekeeper").hasLineCount(1);
     assertThat(first.out())
@@ -116,13 +116,13 @@ class PkScriptTest {
   void aBuildThatFailsSaysWhereItsOutputIs() throws Exception {
     program(folder.resolve("mvn"), "echo '[INFO] Scanning'; echo '[ERROR] no such thing'; exit 1");
 
-    Run run = pk("status");
+    PkCall call = pk("status");
 
-    assertThat(run.status()).isEqualTo(1);
-    assertThat(run.err())
+    assertThat(call.status()).isEqualTo(1);
+    assertThat(call.err())
         .contains("[ERROR] no such thing\n")
         .endsWith("pk: the build failed: see " + root + "/ha-cli/target/pk-build.log\n");
-    assertThat(run.out()).isEmpty();
+    assertThat(call.out()).isEmpty();
     assertThat(pk("status").status()).as("it is not taken for built").isEqualTo(1);
   }
 
@@ -131,12 +131,12 @@ class PkScriptTest {
     Path home = Path.of(environment.get("JAVA_HOME"));
     Files.writeString(home.resolve("release"), "JAVA_VERSION=\"1.8.0_402\"\n");
 
-    Run run = pk("status");
+    PkCall call = pk("status");
 
-    assertThat(run.err())
+    assertThat(call.err())
         .isEqualTo(
             "pk: " + home + "/bin/java is version 1.8.0_402: Pacekeeper needs 17 or newer\n");
-    assertThat(run.status()).isEqualTo(1);
+    assertThat(call.status()).isEqualTo(1);
   }
 
   @Test
@@ -159,10 +159,10 @@ class PkScriptTest {
   void itMayBeCalledFromAnywhereByALink() throws Exception {
     Path link = Files.createSymbolicLink(folder.resolve("pk-link"), root.resolve("pk"));
 
-    Run run = run(link, "status");
+    PkCall call = run(link, "status");
 
-    assertThat(run.status()).isZero();
-    assertThat(run.out()).contains(root + "/ha-cli/target/lib/*");
+    assertThat(call.status()).isZero();
+    assertThat(call.out()).contains(root + "/ha-cli/target/lib/*");
   }
 
   @ParameterizedTest
@@ -175,10 +175,10 @@ class PkScriptTest {
     environment.put(
         variable, "-XX:+UseG1GC -javaagent:/app/agent.jar -Djava.system.class.loader=app.Loader");
 
-    Run run = pk("status");
+    PkCall call = pk("status");
 
-    assertThat(run.status()).as(run.out() + run.err()).isZero();
-    assertThat(run.err()).doesNotContain("Picked up");
+    assertThat(call.status()).as(call.out() + call.err()).isZero();
+    assertThat(call.err()).doesNotContain("Picked up");
   }
 
   @Test
@@ -212,9 +212,9 @@ class PkScriptTest {
   void theCommandOfGuardGetsTheOptionsOfTheApplication(String variable) throws Exception {
     environment.put(variable, "-XX:+UseG1GC  -Dname='a b'");
 
-    Run run = run(SCRIPT, "guard", "--", "printenv", variable);
+    PkCall call = run(SCRIPT, "guard", "--", "printenv", variable);
 
-    assertThat(run.out()).isEqualTo("-XX:+UseG1GC  -Dname='a b'\n");
+    assertThat(call.out()).isEqualTo("-XX:+UseG1GC  -Dname='a b'\n");
   }
 
   @Test
@@ -223,13 +223,13 @@ class PkScriptTest {
     Files.copy(guard, root.resolve("pk-guard"));
     executable(root.resolve("pk-guard"));
 
-    Run run = pk("guard", "--", "sh", "-c", "echo \"$1 $2\"; exit 7", "sh", "a b", "c");
-    assertThat(run.out()).isEqualTo("a b c\n");
-    assertThat(run.status()).isEqualTo(7);
+    PkCall call = pk("guard", "--", "sh", "-c", "echo \"$1 $2\"; exit 7", "sh", "a b", "c");
+    assertThat(call.out()).isEqualTo("a b c\n");
+    assertThat(call.status()).isEqualTo(7);
     assertThat(pk("guard", "sh", "-c", "kill -9 $$").status()).isEqualTo(137);
     assertThat(Path.of(calls())).doesNotExist();
 
-    Run nothing = pk("guard", "--");
+    PkCall nothing = pk("guard", "--");
     assertThat(nothing.status()).isEqualTo(2);
     assertThat(nothing.err())
         .isEqualTo(
@@ -277,11 +277,11 @@ class PkScriptTest {
     return (Long.parseUnsignedLong(mask, 16) >> (signal - 1) & 1) != 0;
   }
 
-  private Run pk(String... arguments) throws Exception {
+  private PkCall pk(String... arguments) throws Exception {
     return run(root.resolve("pk"), arguments);
   }
 
-  private Run run(Path script, String... arguments) throws Exception {
+  private PkCall run(Path script, String... arguments) throws Exception {
     String[] command = new String[arguments.length + 2];
     command[0] = "bash";
     command[1] = script.toString();
@@ -296,7 +296,8 @@ class PkScriptTest {
     builder.environment().putAll(environment);
     Process process = builder.start();
     assertThat(process.waitFor(30, SECONDS)).isTrue();
-    return new Run(process.exitValue(), Files.readString(out, UTF_8), Files.readString(err, UTF_8));
+    return new PkCall(
+        process.exitValue(), Files.readString(out, UTF_8), Files.readString(err, UTF_8));
   }
 
   private String calls() {

@@ -61,14 +61,14 @@ class PlacementCommandTest {
     zooKeeper.close();
   }
 
-  private Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
+  private PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
   }
 
   private String done(String... arguments) {
-    Run run = pk(arguments);
-    assertThat(run.status()).as(run.err() + run.out()).isZero();
-    return run.out();
+    PkCall call = pk(arguments);
+    assertThat(call.status()).as(call.err() + call.out()).isZero();
+    return call.out();
   }
 
   /** Returns what is started, with where. */

@@ -72,14 +72,14 @@ class PostgresGroupsTest {
     return PostgresServer.query(server.url(owner, login), statement);
   }
 
-  private Run pk(String login, String command) {
-    return Run.pk(Map.of("PACEKEEPER_STORE", server.url(owner, login)), command.split(" ", -1));
+  private PkCall pk(String login, String command) {
+    return PkCall.pk(Map.of("PACEKEEPER_STORE", server.url(owner, login)), command.split(" ", -1));
   }
 
   private String done(String login, String command) {
-    Run run = pk(login, command);
-    assertThat(run.status()).as(run.toString()).isZero();
-    return run.out();
+    PkCall call = pk(login, command);
+    assertThat(call.status()).as(call.toString()).isZero();
+    return call.out();
   }
 
   /** Returns the role that the server gives a login, or {@code none}. */

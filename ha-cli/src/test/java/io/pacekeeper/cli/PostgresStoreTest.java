@@ -132,16 +132,16 @@ class PostgresStoreTest {
     return PostgresServer.query(url(owner), statement);
   }
 
-  private static Run pk(String store, String command) {
-    Run run = Run.pk(Map.of("PACEKEEPER_STORE", store), command.split(" ", -1));
-    assertThat(run.toString()).doesNotContain(PostgresServer.PASSWORD);
-    return run;
+  private static PkCall pk(String store, String command) {
+    PkCall call = PkCall.pk(Map.of("PACEKEEPER_STORE", store), command.split(" ", -1));
+    assertThat(call.toString()).doesNotContain(PostgresServer.PASSWORD);
+    return call;
   }
 
   private static String done(String store, String command) {
-    Run run = pk(store, command);
-    assertThat(run.status()).as(run.toString()).isZero();
-    return run.out();
+    PkCall call = pk(store, command);
+    assertThat(call.status()).as(call.toString()).isZero();
+    return call.out();
   }
 
   @Test

@@ -113,10 +113,10 @@ final class PromotableCluster implements AutoCloseable {
 
   /** Runs a command that succeeds, and returns what it wrote. */
   String done(String... arguments) {
-    Run run = Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
-    assertThat(run.err()).isEmpty();
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    return run.out();
+    PkCall call = PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
+    assertThat(call.err()).isEmpty();
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    return call.out();
   }
 
   /** Waits until the store runs on every node, and clears what has happened until then. */

@@ -70,7 +70,7 @@ class SecondStoreTest {
   @Test
   void pkMovesAResource() {
     for (HaNode node : NODES) {
-      Run move = pk("resource", "move", "ledger", node.name(), "--sticky", "--wait");
+      PkCall move = pk("resource", "move", "ledger", node.name(), "--sticky", "--wait");
 
       assertThat(move.status()).as(move.err()).isZero();
       assertThat(node.isActive("ledger")).isTrue();
@@ -114,13 +114,13 @@ class SecondStoreTest {
 
   @Test
   void aStoreWithoutItsModuleIsRefused() {
-    assertThat(Run.pk(Map.of(), "status", "--store", "etcd://localhost:1").err())
+    assertThat(PkCall.pk(Map.of(), "status", "--store", "etcd://localhost:1").err())
         .isEqualTo(
             "pk: there is no store of the kind 'etcd': for ZooKeeper, write the servers as"
                 + " host:port,host:port; for PostgreSQL, jdbc:postgresql://host:port/database\n");
   }
 
-  private static Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), arguments);
+  private static PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", ADDRESS), arguments);
   }
 }

@@ -68,16 +68,16 @@ final class ShopCluster implements AutoCloseable {
   }
 
   /** Runs a command and returns what came of it. */
-  Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
+  PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
   }
 
   /** Runs a command that succeeds, and returns what it wrote. */
   String done(String... arguments) {
-    Run run = pk(arguments);
-    assertThat(run.err()).isEmpty();
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    return run.out();
+    PkCall call = pk(arguments);
+    assertThat(call.err()).isEmpty();
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    return call.out();
   }
 
   /** Returns the status, however the cluster is. */
@@ -87,10 +87,10 @@ final class ShopCluster implements AutoCloseable {
 
   /** Runs a command that fails, and returns its one sentence. */
   String refused(String... arguments) {
-    Run run = pk(arguments);
-    assertThat(run.status()).as(run.out()).isEqualTo(ExitStatus.FAILED);
-    assertThat(run.err()).startsWith("pk: ").hasLineCount(1);
-    return run.err().strip().substring("pk: ".length());
+    PkCall call = pk(arguments);
+    assertThat(call.status()).as(call.out()).isEqualTo(ExitStatus.FAILED);
+    assertThat(call.err()).startsWith("pk: ").hasLineCount(1);
+    return call.err().strip().substring("pk: ".length());
   }
 
   /** Runs a command that fails and changes nothing that is stored but leases. */

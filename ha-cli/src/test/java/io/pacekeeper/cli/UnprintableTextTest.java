@@ -77,7 +77,7 @@ class UnprintableTextTest {
 
   @Test
   void anErrorThatQuotesAnArgumentIsEscaped() {
-    assertThat(Run.pk(Map.of(), "a\u001b[1m").err()).contains("unknown command 'a\\u001B[1m'");
+    assertThat(PkCall.pk(Map.of(), "a\u001b[1m").err()).contains("unknown command 'a\\u001B[1m'");
   }
 
   @Test

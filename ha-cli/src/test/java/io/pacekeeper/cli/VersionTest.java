@@ -29,7 +29,7 @@ class VersionTest {
     String written = Files.readString(Path.of("target/classes/io/pacekeeper/cli/commit.txt"));
 
     assertThat(written).matches("(\\p{XDigit}{40,}( changed)?)?\n");
-    assertThat(Run.pk(Map.of(), "--version").out().lines())
+    assertThat(PkCall.pk(Map.of(), "--version").out().lines())
         .containsExactly(Version.line(null, written));
   }
 

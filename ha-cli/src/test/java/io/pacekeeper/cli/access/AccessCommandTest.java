@@ -17,7 +17,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.cli.Pk;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
@@ -75,12 +75,12 @@ class AccessCommandTest {
     return Files.writeString(folder.resolve(name), text).toString();
   }
 
-  private static Run pk(String... arguments) {
+  private static PkCall pk(String... arguments) {
     return pk(Map.of(), arguments);
   }
 
-  private static Run pk(Map<String, String> environment, String... arguments) {
-    return Run.pk(with(environment), arguments);
+  private static PkCall pk(Map<String, String> environment, String... arguments) {
+    return PkCall.pk(with(environment), arguments);
   }
 
   private static Map<String, String> with(Map<String, String> environment) {
@@ -90,16 +90,16 @@ class AccessCommandTest {
     return all;
   }
 
-  private static Run as(String file, String... arguments) {
+  private static PkCall as(String file, String... arguments) {
     return pk(
         Stream.concat(Stream.of(arguments), Stream.of("--credentials-file", file))
             .toArray(String[]::new));
   }
 
-  private static void assertRefused(Run run, String refusal) {
-    assertThat(run.err()).startsWith("pk: ").contains(refusal).hasLineCount(1);
-    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
-    assertThat(run.out()).isEmpty();
+  private static void assertRefused(PkCall call, String refusal) {
+    assertThat(call.err()).startsWith("pk: ").contains(refusal).hasLineCount(1);
+    assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(call.out()).isEmpty();
   }
 
   private static ZooKeeperNode.Builder builder(String cluster, String node) {
@@ -112,8 +112,8 @@ class AccessCommandTest {
   }
 
   /** Somebody at a terminal who answers so, one answer after the other. */
-  private static Run asked(List<String> answers, String... arguments) {
-    return Run.answering(answers, with(Map.of()), arguments);
+  private static PkCall asked(List<String> answers, String... arguments) {
+    return PkCall.answering(answers, with(Map.of()), arguments);
   }
 
   @Test
@@ -135,7 +135,7 @@ class AccessCommandTest {
     String next = file("next", "shop2:new\n");
     assertRefused(as(old, "access", "list", "--cluster=echoed"), "no role");
 
-    Run grant =
+    PkCall grant =
         as(
             old,
             "access",
@@ -202,23 +202,23 @@ class AccessCommandTest {
 
   @Test
   void runningNodesProveThatTheyHoldTheCredentials() {
-    Run run = as(shop, "host", "auth", "node2", "node1");
+    PkCall call = as(shop, "host", "auth", "node2", "node1");
 
-    assertThat(run.err()).isEmpty();
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.out()).contains("node1: Authorized\n", "node2: Authorized\n").hasLineCount(2);
+    assertThat(call.err()).isEmpty();
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(call.out()).contains("node1: Authorized\n", "node2: Authorized\n").hasLineCount(2);
   }
 
   @Test
   @Tag("thorough")
   void whoeverDoesNotAnswerIsNamedBesideThoseWhoDo() {
-    Run run = as(shop, "host", "auth", "node1", "node9");
+    PkCall call = as(shop, "host", "auth", "node1", "node9");
 
-    assertThat(run.out()).isEqualTo("node1: Authorized\n");
-    assertThat(run.err())
+    assertThat(call.out()).isEqualTo("node1: Authorized\n");
+    assertThat(call.err())
         .startsWith("pk: node9: no JVM with this name was found: start it")
         .hasLineCount(1);
-    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
   }
 
   @Test
@@ -254,7 +254,7 @@ class AccessCommandTest {
   void rolesAreGivenShownHeededAndTaken() throws Exception {
     String anna = file("anna", "anna:sesame");
     String olga = file("olga", "olga:tulip");
-    Run admin =
+    PkCall admin =
         as(
             shop,
             "access",
@@ -268,7 +268,7 @@ class AccessCommandTest {
         .startsWith("anna is now an admin; ")
         .endsWith(" access lists rewritten\n")
         .hasLineCount(1);
-    Run operator =
+    PkCall operator =
         pk(
             Map.of("PACEKEEPER_CREDENTIALS", "anna:sesame", "PACEKEEPER_NEW_PASSWORD", "tulip"),
             "access",
@@ -359,7 +359,7 @@ class AccessCommandTest {
         as(shop, "access", "grant", "admin", "eve", "--password-file", file("empty", "\n")),
         "the new password of eve must be one line that is not empty");
     assertRefused(as(shop, "access", "grant", "admin", "world:anyone"), "scheme is 'world'");
-    Run role = as(shop, "access", "grant", "boss", "eve");
+    PkCall role = as(shop, "access", "grant", "boss", "eve");
     assertThat(role.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
     assertThat(role.err()).contains("unknown role 'boss'; roles: node, admin, operator");
     assertThat(as(shop, "access", "list").out()).doesNotContain("eve");
@@ -392,8 +392,9 @@ class AccessCommandTest {
       assertThat(pk(open, "access", "list").out()).startsWith("The cluster is open: ");
       assertRefused(pk(open, "host", "auth", "node1"), "is open to everybody");
       assertThat(pk(known, "host", "auth", "node1", "node2"))
-          .satisfies(run -> assertThat(run.out()).isEqualTo("node2: Authorized\n"))
-          .satisfies(run -> assertThat(run.err()).contains("node1: its cluster is not protected"));
+          .satisfies(call -> assertThat(call.out()).isEqualTo("node2: Authorized\n"))
+          .satisfies(
+              call -> assertThat(call.err()).contains("node1: its cluster is not protected"));
       assertRefused(
           pk(known, "access", "protect"),
           "nothing changed, because these nodes would be locked out: node1 (");
@@ -405,7 +406,7 @@ class AccessCommandTest {
           .isEqualTo("pk: node1: it has a different password for shop\n");
       first.close();
       first = builder("open", "node1").credentialsFile(Path.of(shop)).join();
-      Run done = pk(known, "access", "protect");
+      PkCall done = pk(known, "access", "protect");
 
       assertThat(done.err()).isEmpty();
       assertThat(done.out()).startsWith("cluster open is now protected; ");

@@ -9,7 +9,7 @@ import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
@@ -59,8 +59,8 @@ class AgentPasswordsTest {
         .startupDelay(Duration.ZERO);
   }
 
-  private Run pk(String line) {
-    return Run.pk(
+  private PkCall pk(String line) {
+    return PkCall.pk(
         Map.of(
             "PACEKEEPER_STORE", server.connectString(),
             "PACEKEEPER_CLUSTER", "shop",
@@ -69,9 +69,9 @@ class AgentPasswordsTest {
   }
 
   private String done(String line) {
-    Run run = pk(line);
-    assertThat(run.status()).as("%s: %s%s", line, run.out(), run.err()).isZero();
-    return run.out();
+    PkCall call = pk(line);
+    assertThat(call.status()).as("%s: %s%s", line, call.out(), call.err()).isZero();
+    return call.out();
   }
 
   private String grant(String role) {
@@ -79,9 +79,9 @@ class AgentPasswordsTest {
   }
 
   private void assertRefused(String line, String password) {
-    Run run = pk(line);
-    assertThat(run.status()).as(run.out()).isOne();
-    assertThat(run.err())
+    PkCall call = pk(line);
+    assertThat(call.status()).as(call.out()).isOne();
+    assertThat(call.err())
         .contains("anna could read", password, "NAME@file=PATH", "--force")
         .doesNotContain(PASSWORD)
         .hasLineCount(1);

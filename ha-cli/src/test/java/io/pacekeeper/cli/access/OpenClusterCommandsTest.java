@@ -17,7 +17,7 @@ import io.pacekeeper.api.JoinException;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.cli.Pk;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.OwnNetwork;
 import io.pacekeeper.programs.TcpProxy;
@@ -68,16 +68,16 @@ class OpenClusterCommandsTest {
     }
   }
 
-  private Run pk(String line) {
-    return Run.pk(
+  private PkCall pk(String line) {
+    return PkCall.pk(
         Map.of("PACEKEEPER_STORE", network.connectString(), "PACEKEEPER_CLUSTER", "shop"),
         line.split(" "));
   }
 
   private String done(String line) {
-    Run run = pk(line);
-    assertThat(run.status()).as("%s: %s%s", line, run.out(), run.err()).isZero();
-    return run.out();
+    PkCall call = pk(line);
+    assertThat(call.status()).as("%s: %s%s", line, call.out(), call.err()).isZero();
+    return call.out();
   }
 
   private ZooKeeperNode.Builder node(String servers) {
@@ -130,7 +130,7 @@ class OpenClusterCommandsTest {
   void aCommandCreatesNoOpenClusterAndBothRemediesWork(String verb) throws IOException {
     String command = creating(verb);
 
-    Run refused = pk(command);
+    PkCall refused = pk(command);
 
     assertThat(refused.status()).isOne();
     assertThat(refused.err())

@@ -6,7 +6,7 @@ import com.google.common.base.Preconditions;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.testkit.junit.TestCluster;
 import io.pacekeeper.testkit.junit.VirtualCluster;
 import java.io.IOException;
@@ -74,8 +74,8 @@ abstract class AdviceFixture {
 
   /** Runs a command that may fail, and returns all that it prints. */
   String said(String line) {
-    Run run = virtual.pk(line.split(" "));
-    return run.out() + run.err();
+    PkCall call = virtual.pk(line.split(" "));
+    return call.out() + call.err();
   }
 
   String done(String line) {
@@ -88,10 +88,10 @@ abstract class AdviceFixture {
   }
 
   private String succeed(String... arguments) {
-    Run run = virtual.pk(arguments);
-    assertThat(run.err()).as(String.join(" ", arguments)).isEmpty();
+    PkCall call = virtual.pk(arguments);
+    assertThat(call.err()).as(String.join(" ", arguments)).isEmpty();
     settle();
-    return run.out();
+    return call.out();
   }
 
   /** Returns the description of one of the alerts for Prometheus. */

@@ -5,7 +5,7 @@ import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.testkit.junit.TestCluster;
@@ -127,7 +127,7 @@ class BlueGreenTest {
   private void assertHealthy(Duration time, String... runs) {
     ran.clear();
     cluster.advance(time);
-    Run status = virtual.pk("status");
+    PkCall status = virtual.pk("status");
     assertThat(status.out()).contains("Health: healthy");
     assertThat(ran).containsExactlyInAnyOrder(runs);
   }

@@ -9,7 +9,7 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.status.Diagnosis;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.testkit.junit.TestCluster;
 import io.pacekeeper.testkit.junit.VirtualCluster;
 import java.util.Arrays;
@@ -194,8 +194,8 @@ class FirstLinesTest {
   }
 
   private void succeed(String... arguments) {
-    Run run = virtual.pk(arguments);
-    assertThat(run.status()).as(run.err()).isZero();
+    PkCall call = virtual.pk(arguments);
+    assertThat(call.status()).as(call.err()).isZero();
   }
 
   private void pass(int seconds) {

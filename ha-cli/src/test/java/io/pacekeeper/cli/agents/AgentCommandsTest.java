@@ -16,7 +16,7 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -557,8 +557,8 @@ host run | anyone who reaches ZooKeeper
     await().atMost(TIMEOUT).untilAsserted(check);
   }
 
-  private Run pk(String line) {
-    return Run.pk(
+  private PkCall pk(String line) {
+    return PkCall.pk(
         Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString(), "PACEKEEPER_CLUSTER", "shop"),
         line.split(" "));
   }
@@ -568,8 +568,8 @@ host run | anyone who reaches ZooKeeper
   }
 
   private String done(String line) {
-    Run run = pk(line);
-    assertThat(run.err()).as(line).isEmpty();
-    return run.out();
+    PkCall call = pk(line);
+    assertThat(call.err()).as(line).isEmpty();
+    return call.out();
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.ImmutableList;
 import io.pacekeeper.agents.host.AgentCatalog;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -176,9 +176,9 @@ class CloudDevicesTest {
           fence_gce skip_os_shutdown=true | has no parameter skip_os_shutdown
           """)
   void anotherLineIsRefused(String line, String reason) {
-    Run run = cluster.pk("stonith create cloud " + line);
+    PkCall call = cluster.pk("stonith create cloud " + line);
 
-    assertThat(run.err()).contains(reason).hasLineCount(1);
+    assertThat(call.err()).contains(reason).hasLineCount(1);
     assertThat(cluster.done("stonith config")).doesNotContain("cloud");
   }
 

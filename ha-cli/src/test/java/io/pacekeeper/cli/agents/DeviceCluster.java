@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.cli.MemoryProvider;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.store.NodeConnection;
 import io.pacekeeper.store.StoreSettings;
@@ -37,15 +37,15 @@ final class DeviceCluster implements AutoCloseable {
     nodes.add(setup.apply(node.node("node1").startupDelay(Duration.ZERO)).join());
   }
 
-  Run pk(String line) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", address), line.split(" +"));
+  PkCall pk(String line) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", address), line.split(" +"));
   }
 
   /** Runs a command that must succeed, and returns its output. */
   String done(String line) {
-    Run run = pk(line);
-    assertThat(run.status()).as("%s: %s%s", line, run.out(), run.err()).isZero();
-    return run.out();
+    PkCall call = pk(line);
+    assertThat(call.status()).as("%s: %s%s", line, call.out(), call.err()).isZero();
+    return call.out();
   }
 
   /** Writes a CIB with the nodes {@code host1} and {@code host2}. */

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.common.collect.Lists;
 import com.google.common.io.Resources;
 import io.pacekeeper.api.internal.process.ProgramExecution;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
@@ -172,12 +172,12 @@ final class HostLab implements AutoCloseable {
   }
 
   String pk(List<String> words) {
-    Run run =
-        Run.pk(
+    PkCall call =
+        PkCall.pk(
             Map.of("PACEKEEPER_ZOOKEEPER", servers(), "PACEKEEPER_CLUSTER", "lab"),
             words.toArray(String[]::new));
-    assertThat(words.equals(List.of("status")) ? "" : run.err()).as(run.out()).isEmpty();
-    return run.out();
+    assertThat(words.equals(List.of("status")) ? "" : call.err()).as(call.out()).isEmpty();
+    return call.out();
   }
 
   /** Waits until these hosts are online, and the companions of their newest JVMs are ready. */

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.agents.host.AgentCatalog;
 import io.pacekeeper.cli.Pk;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -43,10 +43,10 @@ class HostMetersTest {
       Map<String, String> cluster =
           Map.of("PACEKEEPER_ZOOKEEPER", "127.0.0.1:" + port, "PACEKEEPER_CLUSTER", "shop");
 
-      assertThat(Run.pk(cluster, hostRun(port).toArray(String[]::new)).err())
+      assertThat(PkCall.pk(cluster, hostRun(port).toArray(String[]::new)).err())
           .contains("cannot serve meters on 127.0.0.1:" + port, "choose another --metrics-port")
           .hasLineCount(1);
-      assertThat(Run.pk(cluster, hostRun("65536").toArray(String[]::new)).err())
+      assertThat(PkCall.pk(cluster, hostRun("65536").toArray(String[]::new)).err())
           .contains("invalid --metrics-port 65536: use 0 to 65535");
     }
   }
@@ -84,7 +84,7 @@ class HostMetersTest {
             .untilAsserted(
                 () ->
                     assertThat(
-                            Run.pk(
+                            PkCall.pk(
                                     cluster,
                                     "resource",
                                     "create",
@@ -98,7 +98,7 @@ class HostMetersTest {
         assertThat(folder.resolve("out")).content().doesNotContain("never had such a resource");
 
         // The resource ends while its node is away, and in maintenance nothing starts it.
-        assertThat(Run.pk(cluster, "maintenance", "on").status()).isZero();
+        assertThat(PkCall.pk(cluster, "maintenance", "on").status()).isZero();
         end(host);
         Files.delete(folder.resolve("app.state"));
         host = start(cluster);
@@ -108,13 +108,13 @@ class HostMetersTest {
             "resource_missing\\{.*\"app\".*} 1.0",
             "cluster_health\\{.*\"failed\".*} 1.0",
             "node_dc\\{.*} 1.0");
-        assertThat(Run.pk(cluster, "status").out())
+        assertThat(PkCall.pk(cluster, "status").out())
             .contains(
                 "app is not active: end the maintenance of the cluster with pk maintenance off --owner ");
 
-        assertThat(Run.pk(cluster, "maintenance", "off").status()).isZero();
+        assertThat(PkCall.pk(cluster, "maintenance", "off").status()).isZero();
         awaitMeters(meters, "cluster_health\\{.*\"healthy\".*} 1.0");
-        assertThat(Run.pk(cluster, "resource", "delete", "app").status()).isZero();
+        assertThat(PkCall.pk(cluster, "resource", "delete", "app").status()).isZero();
         URI last = meters;
         await().atMost(TIMEOUT).until(() -> !get(last).body().contains("\"app\""));
         assertThat(get(meters.resolve("/other")).statusCode()).isEqualTo(404);

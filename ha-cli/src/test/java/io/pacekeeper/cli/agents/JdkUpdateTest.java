@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.pacekeeper.cli.Pk;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ class JdkUpdateTest {
           "resource create db ocf:test:Db --force op monitor interval=200ms".split(" ");
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(() -> assertThat(Run.pk(cluster, create).err()).isEmpty());
+          .untilAsserted(() -> assertThat(PkCall.pk(cluster, create).err()).isEmpty());
       await().atMost(TIMEOUT).until(() -> count("actions", "start") == 1);
       await().atMost(TIMEOUT).until(() -> count("actions", "monitor") > 3);
       if (replaced) {

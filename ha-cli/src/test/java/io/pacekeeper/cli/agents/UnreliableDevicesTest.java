@@ -11,7 +11,7 @@ import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.fencing.CommandFencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.internal.UnreliableAgents;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.runtime.NodeBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ class UnreliableDevicesTest {
     cluster.join(folder, node -> node);
     String create = "fence device create pill " + agent + " pcmk_host_list=node1";
 
-    Run refused = cluster.pk(create);
+    PkCall refused = cluster.pk(create);
 
     assertThat(refused.status()).isEqualTo(1);
     assertThat(refused.err()).contains(agent, reason, "--force").hasLineCount(1);
@@ -72,7 +72,7 @@ class UnreliableDevicesTest {
   void theImportRefusesSbdWhoseDaemonEndsWithTheOldCluster() throws IOException {
     cluster.join(folder, node -> node);
 
-    Run refused = cluster.pk("cluster import " + cibWithSbd());
+    PkCall refused = cluster.pk("cluster import " + cibWithSbd());
 
     assertThat(refused.out())
         .contains("agent of pill: fence_sbd can report success", "ends with Corosync");

@@ -2,7 +2,7 @@ package io.pacekeeper.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.CheckpointsDocument;
@@ -93,7 +93,7 @@ abstract class BackupFixture extends ClusterFixture {
   }
 
   /** Runs {@code pk cluster} at a place. The word FILE stands for the file. */
-  Run cluster(String place, String line) {
+  PkCall cluster(String place, String line) {
     return pk(
         Stream.of(("cluster " + line + " --chroot " + chroot(place)).split(" "))
             .map(word -> word.equals("FILE") ? file.toString() : word)
@@ -136,12 +136,12 @@ abstract class BackupFixture extends ClusterFixture {
                 : write.get());
   }
 
-  static void succeeds(Run run) {
-    assertThat(run.status()).as(run.err()).isZero();
+  static void succeeds(PkCall call) {
+    assertThat(call.status()).as(call.err()).isZero();
   }
 
-  static void fails(Run run, String text) {
-    assertThat(run.err()).contains(text).hasLineCount(1);
-    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
+  static void fails(PkCall call, String text) {
+    assertThat(call.err()).contains(text).hasLineCount(1);
+    assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
   }
 }

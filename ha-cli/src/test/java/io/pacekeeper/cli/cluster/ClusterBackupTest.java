@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -289,12 +289,12 @@ class ClusterBackupTest extends BackupFixture {
     assertThat(cluster("new", "status").status()).isEqualTo(ExitStatus.FAILED);
   }
 
-  private Run as(String user, String place, String... words) {
+  private PkCall as(String user, String place, String... words) {
     Map<String, String> environment = new HashMap<>(environment());
     environment.put("PACEKEEPER_CHROOT", chroot(place));
     environment.put("PACEKEEPER_CREDENTIALS", user + ":a-long-enough-password");
     environment.put("PACEKEEPER_NEW_PASSWORD", "a-long-enough-password");
-    return Run.pk(environment, words);
+    return PkCall.pk(environment, words);
   }
 
   private void overwrite(DocumentKey key, UnaryOperator<String> change) throws Exception {

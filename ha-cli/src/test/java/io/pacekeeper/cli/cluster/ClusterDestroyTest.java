@@ -3,7 +3,7 @@ package io.pacekeeper.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -95,7 +95,7 @@ class ClusterDestroyTest extends ClusterFixture {
         "nothing was destroyed: cannot ask for confirmation without a terminal; use --force");
     assertThat(kinds("node1")).containsAll(before);
 
-    Run destroyed = pkAnswering("shop", "cluster", "destroy");
+    PkCall destroyed = pkAnswering("shop", "cluster", "destroy");
     assertThat(destroyed.err()).isEmpty();
     assertThat(destroyed.out())
         .contains("node1: stopping", "node1: stopped", "node1: removed", "node2: removed")
@@ -134,7 +134,7 @@ class ClusterDestroyTest extends ClusterFixture {
       client.write(Transaction.of(new Transaction.Create(DocumentKey.lease("node1"), held)));
     }
     long begun = System.nanoTime();
-    Run destroyed = pk("cluster", "destroy", "--force");
+    PkCall destroyed = pk("cluster", "destroy", "--force");
     assertThat(destroyed.out())
         .contains("node1: its lease was not renewed, and has been revoked")
         .endsWith("Cluster shop has been destroyed.\n");

@@ -8,7 +8,7 @@ import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
@@ -74,8 +74,8 @@ abstract class ClusterFixture {
     List<String> setup = new ArrayList<>(List.of("cluster", "setup", "shop"));
     setup.addAll(List.of(names));
     setup.add("--start");
-    Run run = pk(setup.toArray(String[]::new));
-    assertThat(run.err()).isEmpty();
+    PkCall call = pk(setup.toArray(String[]::new));
+    assertThat(call.err()).isEmpty();
     awaitStarted("ledger", "node1");
   }
 
@@ -178,24 +178,24 @@ abstract class ClusterFixture {
         "shop");
   }
 
-  Run pk(String... arguments) {
-    return Run.pk(environment(), arguments);
+  PkCall pk(String... arguments) {
+    return PkCall.pk(environment(), arguments);
   }
 
-  Run pkAnswering(String answer, String... arguments) {
-    return Run.answering(List.of(answer), environment(), arguments);
+  PkCall pkAnswering(String answer, String... arguments) {
+    return PkCall.answering(List.of(answer), environment(), arguments);
   }
 
-  static void assertDone(Run run, String... lines) {
-    assertThat(run.err()).isEmpty();
-    assertThat(run.out().lines()).containsExactlyInAnyOrder(lines);
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
+  static void assertDone(PkCall call, String... lines) {
+    assertThat(call.err()).isEmpty();
+    assertThat(call.out().lines()).containsExactlyInAnyOrder(lines);
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
   }
 
-  static void assertRefused(Run run, String refusal) {
-    assertThat(run.err()).isEqualTo("pk: " + refusal + "\n");
-    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
-    assertThat(run.out()).isEmpty();
+  static void assertRefused(PkCall call, String refusal) {
+    assertThat(call.err()).isEqualTo("pk: " + refusal + "\n");
+    assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(call.out()).isEmpty();
   }
 
   private static final class Idle implements ResourceAgent {

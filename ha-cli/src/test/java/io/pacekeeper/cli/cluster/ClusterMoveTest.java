@@ -8,7 +8,7 @@ import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.cli.MemoryProvider;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.store.NodeConnection;
@@ -86,7 +86,7 @@ class ClusterMoveTest {
         .atMost(TIMEOUT)
         .until(
             () ->
-                Run.pk(Map.of(), "cluster", "status", "--store", old)
+                PkCall.pk(Map.of(), "cluster", "status", "--store", old)
                     .out()
                     .contains("late: uses a store that the cluster has left"));
     start(ZooKeeperNode.builder(fresh), "node1");
@@ -97,7 +97,7 @@ class ClusterMoveTest {
     assertThat(all)
         .as("none is left out")
         .isEqualTo(Stream.iterate(all.get(0), due -> due.plus(PERIOD)).limit(all.size()).toList());
-    assertThat(Run.pk(Map.of(), "status", "--store", old).out())
+    assertThat(PkCall.pk(Map.of(), "status", "--store", old).out())
         .contains("was moved to another store");
   }
 
@@ -218,7 +218,7 @@ class ClusterMoveTest {
         Stream.of(line.split(" +"))
             .map(word -> word.equals("shop.backup") ? folder.resolve(word).toString() : word)
             .toArray(String[]::new);
-    Run run = Run.pk(Map.of(), words);
-    assertThat(run.status()).as("%s: %s", line, run.err()).isZero();
+    PkCall call = PkCall.pk(Map.of(), words);
+    assertThat(call.status()).as("%s: %s", line, call.err()).isZero();
   }
 }

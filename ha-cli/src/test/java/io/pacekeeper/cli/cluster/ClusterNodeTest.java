@@ -3,7 +3,7 @@ package io.pacekeeper.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -23,7 +23,7 @@ class ClusterNodeTest extends ClusterFixture {
   @Test
   void aDeletedNodeLeavesOnlyItsLeaseAndCanBeAddedAgain() {
     started("node1", "node2", "node3");
-    Run refused = pk("cluster", "node", "delete", "node1");
+    PkCall refused = pk("cluster", "node", "delete", "node1");
     assertThat(refused.err())
         .isEqualTo(
             "pk: node1 takes part and runs ledger; stop it first with pk cluster stop node1, or use"
@@ -32,7 +32,7 @@ class ClusterNodeTest extends ClusterFixture {
     assertThat(refused.out()).isEmpty();
 
     assertThat(pk("cluster", "stop", "node2").status()).isEqualTo(ExitStatus.DONE);
-    Run deleted = pk("cluster", "node", "delete", "node2");
+    PkCall deleted = pk("cluster", "node", "delete", "node2");
     assertThat(deleted.err()).isEmpty();
     assertThat(deleted.out()).startsWith("node2: already stopped\nnode2: deleted\n");
     assertThat(kinds("node2"))
@@ -48,7 +48,7 @@ class ClusterNodeTest extends ClusterFixture {
         "unknown node node2; known nodes: node1, node3; a JVM of node2 is waiting: add"
             + " the node with pk cluster node add node2");
 
-    Run added = pk("cluster", "node", "add", "node2", "--enable", "--start");
+    PkCall added = pk("cluster", "node", "add", "node2", "--enable", "--start");
     assertThat(added.err()).isEmpty();
     assertThat(added.out())
         .startsWith("node2: added (host ")
@@ -81,7 +81,7 @@ class ClusterNodeTest extends ClusterFixture {
             + " fenced, or check that its JVM is gone or its host is off and use --force");
     assertThat(config().nodes()).containsKey("node3");
 
-    Run forced = pk("cluster", "node", "delete", "node3", "--force");
+    PkCall forced = pk("cluster", "node", "delete", "node3", "--force");
     assertThat(forced.err()).isEmpty();
     assertThat(forced.out())
         .contains(

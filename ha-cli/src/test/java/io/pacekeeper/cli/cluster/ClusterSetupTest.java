@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
@@ -53,7 +53,7 @@ class ClusterSetupTest extends ClusterFixture {
     assertThat(pk("cluster", "setup", "shop", "node1", "node2").out())
         .endsWith("Cluster shop was already set up, and no node has joined yet.\n");
 
-    Run start = pk("cluster", "start", "node1");
+    PkCall start = pk("cluster", "start", "node1");
     assertThat(start.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(start.err())
         .isEqualTo(
@@ -98,7 +98,7 @@ class ClusterSetupTest extends ClusterFixture {
     assertThat(pk("cluster", "setup", "shop").status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
     assertThat(pk("cluster").err())
         .startsWith("pk: missing command, one of: setup, import, start, ");
-    Run none = pk("cluster", "start", "--all");
+    PkCall none = pk("cluster", "start", "--all");
     assertThat(none.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(none.err()).startsWith("pk: unknown cluster shop ").hasLineCount(1);
 

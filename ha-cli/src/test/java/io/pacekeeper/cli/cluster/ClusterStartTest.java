@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HostDocument;
@@ -97,7 +97,7 @@ class ClusterStartTest extends ClusterFixture {
     start("node1", "node2");
     awaitWaiting("node1", "node2");
 
-    Run setup = pk("cluster", "setup", "shop", "node1", "node2");
+    PkCall setup = pk("cluster", "setup", "shop", "node1", "node2");
     assertThat(setup.err()).isEmpty();
     assertThat(setup.out())
         .contains("node1: waits (host ", "node2: waits (host ")

@@ -4,7 +4,7 @@ import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.store.backup.Restoration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class MoveAdviceTest extends BackupFixture {
   void aDryRunAgainstTheLiveStoreIsSentToAnotherPlace() {
     succeeds(cluster("", "backup FILE"));
 
-    Run refused = cluster("", "restore FILE --dry-run");
+    PkCall refused = cluster("", "restore FILE --dry-run");
     fails(refused, "name an empty one with --store");
     assertThat(refused.err()).contains("--chroot").doesNotContain("destroy");
 
@@ -36,8 +36,8 @@ class MoveAdviceTest extends BackupFixture {
   void eachStepOfAMoveNamesTheNext() {
     succeeds(cluster("", "backup FILE"));
 
-    Run trial = cluster("new", "restore FILE --dry-run" + from());
-    Run retired = pk(advised("pk cluster retire", trial.out()));
+    PkCall trial = cluster("new", "restore FILE --dry-run" + from());
+    PkCall retired = pk(advised("pk cluster retire", trial.out()));
     file = file.resolveSibling("retired.backup");
     succeeds(pk(advised("pk cluster backup", retired.out(), file.toString())));
 

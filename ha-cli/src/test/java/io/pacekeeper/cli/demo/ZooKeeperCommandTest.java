@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.cli.Pk;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -76,10 +76,10 @@ class ZooKeeperCommandTest {
       other.start();
       String port = other.connectString().replaceAll(".*:", "");
 
-      Run run = Run.pk(Map.of(), "zookeeper", "--port", port);
+      PkCall call = PkCall.pk(Map.of(), "zookeeper", "--port", port);
 
-      assertThat(run.status()).isEqualTo(1);
-      assertThat(run.err()).contains("port " + port).contains("is in use");
+      assertThat(call.status()).isEqualTo(1);
+      assertThat(call.err()).contains("port " + port).contains("is in use");
     }
   }
 

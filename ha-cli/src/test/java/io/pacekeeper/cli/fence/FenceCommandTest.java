@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -88,8 +88,8 @@ class FenceCommandTest {
     }
   }
 
-  private Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
+  private PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
   }
 
   private ZooKeeperClusterClient client() {
@@ -113,7 +113,7 @@ class FenceCommandTest {
   void aDeadNodeIsConfirmedAndTheHistorySaysByWhom() {
     assertThat(pk("status").out()).containsPattern("lost +.*UNCLEAN");
 
-    Run confirmed = pk("fence", "confirm", "lost", "--force");
+    PkCall confirmed = pk("fence", "confirm", "lost", "--force");
 
     assertThat(confirmed.err()).isEmpty();
     assertThat(confirmed.out())
@@ -137,7 +137,7 @@ class FenceCommandTest {
   @Test
   @Tag("thorough")
   void aNodeThatLivesIsNotConfirmedDeadWhateverIsSaid() {
-    Run refused = pk("fence", "confirm", "living", "--force");
+    PkCall refused = pk("fence", "confirm", "living", "--force");
 
     assertThat(refused.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(refused.err())
@@ -151,7 +151,7 @@ class FenceCommandTest {
   @Test
   @Tag("thorough")
   void nothingIsConfirmedWithoutForce() {
-    Run refused = pk("fence", "confirm", "lost");
+    PkCall refused = pk("fence", "confirm", "lost");
 
     assertThat(refused.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(refused.err()).contains("would run twice", "--force").hasLineCount(1);
@@ -177,7 +177,7 @@ class FenceCommandTest {
             .join()) {
       assertThat(spared()).isNotNull();
 
-      Run confirmed = pk("fence", "confirm", "cut", "--force");
+      PkCall confirmed = pk("fence", "confirm", "cut", "--force");
 
       assertThat(confirmed.out())
           .endsWith("an earlier JVM of cut is now confirmed dead, incarnation i-cut\n");
@@ -215,7 +215,7 @@ class FenceCommandTest {
                       1, Map.of(), null, null, 0, List.of(), List.of(), grace))));
     }
 
-    CompletableFuture<Run> fencing =
+    CompletableFuture<PkCall> fencing =
         CompletableFuture.supplyAsync(() -> pk("fence", "node", "lost", "--wait=2m"));
 
     await()

@@ -11,7 +11,7 @@ import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTarget;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -107,8 +107,8 @@ class FenceNodeCommandTest {
     }
   }
 
-  private Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
+  private PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
   }
 
   private boolean isOnline(String node) {
@@ -120,11 +120,11 @@ class FenceNodeCommandTest {
 
   @Test
   void aNodeIsSwitchedOffByItsDeviceAndSaidToBeDead() {
-    Run run = pk("fence", "node", "two", "--off", "--wait", "20s");
+    PkCall call = pk("fence", "node", "two", "--off", "--wait", "20s");
 
-    assertThat(run.err()).isEmpty();
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.out().lines())
+    assertThat(call.err()).isEmpty();
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(call.out().lines())
         .satisfiesExactly(
             line -> assertThat(line).matches("two will be fenced, incarnation .*: off by ipmi"),
             line ->
@@ -163,10 +163,10 @@ class FenceNodeCommandTest {
   @Test
   @Tag("thorough")
   void aNodeThatNoDeviceIsForHasItsLeaseEnded() {
-    Run run = pk("fence", "node", "one", "--wait", "20s");
+    PkCall call = pk("fence", "node", "one", "--wait", "20s");
 
-    assertThat(run.err()).isEmpty();
-    assertThat(run.out().lines())
+    assertThat(call.err()).isEmpty();
+    assertThat(call.out().lines())
         .satisfiesExactly(
             line ->
                 assertThat(line)
@@ -181,11 +181,11 @@ class FenceNodeCommandTest {
   void whatTheDeviceSaysIsToldAndTheRequestStaysUntilItIsWithdrawn() {
     answer = FencingResult.failed("no such outlet");
 
-    Run run = pk("fence", "node", "two", "--wait", "4s");
+    PkCall call = pk("fence", "node", "two", "--wait", "4s");
 
-    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
-    assertThat(run.out()).contains(": reboot by ipmi", "reboot by ipmi failed: no such outlet");
-    assertThat(run.err())
+    assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(call.out()).contains(": reboot by ipmi", "reboot by ipmi failed: no such outlet");
+    assertThat(call.err())
         .startsWith("pk: two is not fenced after 4s; the request stays in force")
         .hasLineCount(1);
     assertThat(pk("status").out())
@@ -194,8 +194,8 @@ class FenceNodeCommandTest {
     assertThat(pk("fence", "node", "two", "--off").err())
         .contains("has already requested reboot of two", "pk fence withdraw two")
         .hasLineCount(1);
-    assertThat(pk(advised("pk fence history", run.err())).out()).contains("no such outlet");
-    assertThat(pk(advised("pk fence withdraw", run.err())).err()).isEmpty();
+    assertThat(pk(advised("pk fence history", call.err())).out()).contains("no such outlet");
+    assertThat(pk(advised("pk fence withdraw", call.err())).err()).isEmpty();
     assertThat(pk("fence", "withdraw", "two").err())
         .isEqualTo("pk: there is no request to fence two\n");
     await().atMost(TIMEOUT).until(() -> isOnline("two"));
@@ -222,13 +222,13 @@ class FenceNodeCommandTest {
   @Tag("thorough")
   void whatCannotBeDoneIsSaidInALine() {
     assertThat(List.of(pk("fence", "node", "tow"), pk("fence", "withdraw", "tow")))
-        .extracting(Run::err)
+        .extracting(PkCall::err)
         .containsOnly("pk: unknown node tow; known nodes: one, two\n");
     assertThat(pk("fence", "node", "one", "--off").err())
         .isEqualTo(
             "pk: one has no fencing device, so off of its host is not possible; without that option"
                 + " its lease is ended\n");
-    Run both = pk("fence", "node", "two", "--off", "--reboot");
+    PkCall both = pk("fence", "node", "two", "--off", "--reboot");
     assertThat(both.status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
     assertThat(both.err()).contains("--off", "--reboot").hasLineCount(1);
     assertThat(pk("fence", "node", "two", "--wait", "soon").err()).contains("soon").hasLineCount(1);

@@ -9,7 +9,7 @@ import static org.awaitility.Awaitility.await;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
@@ -149,8 +149,8 @@ class TokenCommandTest {
     }
   }
 
-  private Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
+  private PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
   }
 
   private long term() {
@@ -179,7 +179,7 @@ class TokenCommandTest {
     assertThat(accepted).hasSize(3);
 
     Throwable stale = catchThrowable(() -> claim(refused.get(0)));
-    Run raised = pk(advised("pk token raise", stale.getMessage()));
+    PkCall raised = pk(advised("pk token raise", stale.getMessage()));
 
     assertThat(raised.err()).isEmpty();
     assertThat(raised.out()).startsWith("every new token is larger than ");
@@ -195,7 +195,7 @@ class TokenCommandTest {
     restoreABackup();
     long newest = accepted.get(2);
 
-    Run raised = pk("token", "raise", "--above", Long.toString(newest));
+    PkCall raised = pk("token", "raise", "--above", Long.toString(newest));
 
     assertThat(raised.out()).hasLineCount(1);
     startNode();
@@ -208,7 +208,7 @@ class TokenCommandTest {
   void theDcTakesATermAboveTheBaseAndWhatIsActiveIsNotTouched() {
     long term = term();
 
-    Run raised = pk("token", "raise", "--above", term + ".4000000000");
+    PkCall raised = pk("token", "raise", "--above", term + ".4000000000");
 
     assertThat(raised.err()).isEmpty();
     assertThat(raised.out())
@@ -253,7 +253,7 @@ class TokenCommandTest {
     long term = term();
     assertThat(pk("token", "raise", "--above", (term - 1) + ".7"))
         .isEqualTo(
-            new Run(
+            new PkCall(
                 ExitStatus.FAILED,
                 "",
                 "pk: nothing to raise: the term is "
@@ -265,7 +265,7 @@ class TokenCommandTest {
                     + ".7)\n"));
     assertThat(pk("token", "raise", "--above", Long.toString(Long.MAX_VALUE)))
         .isEqualTo(
-            new Run(
+            new PkCall(
                 ExitStatus.FAILED,
                 "",
                 "pk: a base of term 2147483647 leaves fewer than 1000000 terms for future"
@@ -280,7 +280,7 @@ class TokenCommandTest {
         .isEqualTo(
             "pk: cluster bank never had a DC, so it has no tokens yet; start a node first\n");
     zooKeeper.stop();
-    Run unreachable = pk("token", "raise", "--timeout", "500ms");
+    PkCall unreachable = pk("token", "raise", "--timeout", "500ms");
     assertThat(unreachable.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(unreachable.err()).contains("cannot be reached").hasLineCount(1);
   }

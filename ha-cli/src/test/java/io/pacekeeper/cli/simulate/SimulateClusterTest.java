@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -84,18 +84,18 @@ class SimulateClusterTest {
     zooKeeper.close();
   }
 
-  private static Run pk(String... arguments) {
-    return Run.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
+  private static PkCall pk(String... arguments) {
+    return PkCall.pk(Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()), arguments);
   }
 
   private static String simulate(String... arguments) {
-    Run run = run(arguments);
-    assertThat(run.err()).isEmpty();
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    return run.out();
+    PkCall call = run(arguments);
+    assertThat(call.err()).isEmpty();
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    return call.out();
   }
 
-  private static Run run(String... arguments) {
+  private static PkCall run(String... arguments) {
     String[] all = new String[arguments.length + 1];
     all[0] = "simulate";
     System.arraycopy(arguments, 0, all, 1, arguments.length);
@@ -210,8 +210,8 @@ class SimulateClusterTest {
           .contains("DC of cluster shop", "Using the original execution date of: ");
     }
     Path out = folder.resolve("out");
-    Run run = run("--batch", inputs().toString(), "--out", out.toString());
-    assertThat(run).isEqualTo(new Run(ExitStatus.DONE, "", ""));
+    PkCall call = run("--batch", inputs().toString(), "--out", out.toString());
+    assertThat(call).isEqualTo(new PkCall(ExitStatus.DONE, "", ""));
     for (Path file : saved().subList(0, files.size())) {
       String name = file.getFileName().toString().replace(".json", ".summary");
       assertThat(out.resolve(name)).exists();
@@ -241,9 +241,9 @@ class SimulateClusterTest {
     ((ObjectNode) saved.path("decided").path("assignment")).put("ledger", "node9");
     Files.writeString(other, "\n  " + saved);
 
-    Run run = run(other.toString());
-    assertThat(run.status()).isEqualTo(3);
-    assertThat(run.err())
+    PkCall call = run(other.toString());
+    assertThat(call.status()).isEqualTo(3);
+    assertThat(call.err())
         .matches(
             "pk: the decision differs from the recorded one: ledger runs on node. instead of on"
                 + " node9\n");
@@ -253,7 +253,7 @@ class SimulateClusterTest {
     InputStream in = System.in;
     try {
       System.setIn(new ByteArrayInputStream(Files.readString(other).getBytes(UTF_8)));
-      assertThat(run("-")).isEqualTo(run);
+      assertThat(run("-")).isEqualTo(call);
     } finally {
       System.setIn(in);
     }
@@ -275,11 +275,11 @@ class SimulateClusterTest {
                       .anyMatch(resource -> !resource.active().isEmpty()));
     }
 
-    Run run = run("--cluster", "small");
+    PkCall call = run("--cluster", "small");
 
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.out()).contains("    * OFFLINE: [ alone ]\n", "    * ledger: Stopped\n");
-    assertThat(run.err())
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(call.out()).contains("    * OFFLINE: [ alone ]\n", "    * ledger: Stopped\n");
+    assertThat(call.err())
         .isEqualTo("pk: there is no DC now: this is what the next one will decide\n");
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.shared.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,11 +68,11 @@ class SimulateCommandTest {
 
   @Test
   void whatWouldBeDoneIsSaidBetweenTheStatusBeforeAndAfter() {
-    Run run = simulate(file);
+    PkCall call = simulate(file);
 
-    assertThat(run.status()).isEqualTo(ExitStatus.DONE);
-    assertThat(run.err()).isEmpty();
-    assertThat(run.out())
+    assertThat(call.status()).isEqualTo(ExitStatus.DONE);
+    assertThat(call.err()).isEmpty();
+    assertThat(call.out())
         .contains("Current cluster status:\n  * Node List:\n    * Online: [ n1 n2 ]\n")
         .contains("Transition Summary:\n\nExecuting Cluster Transition:\n")
         .contains("  * Resource action: web             monitor=10000 on n1\n")
@@ -81,9 +81,9 @@ class SimulateCommandTest {
 
   @Test
   void aNodeThatGoesLeavesWhatItRanToTheOther() {
-    Run run = simulate(file, "--node-down", "n1");
+    PkCall call = simulate(file, "--node-down", "n1");
 
-    assertThat(run.out())
+    assertThat(call.out())
         .contains("Performing Requested Modifications:\n  * Taking node n1 offline\n")
         .contains("  * Start      web     (    n2 )\n");
   }
@@ -198,11 +198,11 @@ class SimulateCommandTest {
     Files.writeString(folder.resolve("broken.xml"), CIB.substring(0, 300));
     Path out = folder.resolve("out");
 
-    Run run = simulate("--batch", folder.toString(), "--out", out.toString());
+    PkCall call = simulate("--batch", folder.toString(), "--out", out.toString());
 
-    assertThat(run.status()).isEqualTo(ExitStatus.FAILED);
-    assertThat(run.err().lines()).hasSize(1);
-    assertThat(run.err()).contains("broken.xml: The CIB is not well-formed XML");
+    assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(call.err().lines()).hasSize(1);
+    assertThat(call.err()).contains("broken.xml: The CIB is not well-formed XML");
     assertThat(Files.readString(out.resolve("two.summary"))).contains("Transition Summary:");
     assertThat(out.resolve("two.dot")).exists();
     assertThat(out.resolve("two.scores")).exists();
@@ -212,7 +212,7 @@ class SimulateCommandTest {
   void whatIsNotThereIsNamed() {
     assertThat(simulate(file, "--node-down", "n3"))
         .isEqualTo(
-            new Run(
+            new PkCall(
                 ExitStatus.FAILED,
                 "",
                 "pk: " + file + ": unknown node 'n3'; known nodes: n1, n2\n"));
@@ -270,17 +270,17 @@ class SimulateCommandTest {
     assertThat(simulate(file, "--dot", "--json").status()).isEqualTo(ExitStatus.NOT_UNDERSTOOD);
     assertThat(simulate(file, "--zookeeper", "localhost:2181"))
         .isEqualTo(
-            new Run(
+            new PkCall(
                 ExitStatus.NOT_UNDERSTOOD,
                 "",
                 "pk: a simulation of files does not use options that select a cluster; see pk"
                     + " --help\n"));
   }
 
-  private static Run simulate(String... arguments) {
+  private static PkCall simulate(String... arguments) {
     String[] all = new String[arguments.length + 1];
     all[0] = "simulate";
     System.arraycopy(arguments, 0, all, 1, arguments.length);
-    return Run.pk(Map.of(), all);
+    return PkCall.pk(Map.of(), all);
   }
 }

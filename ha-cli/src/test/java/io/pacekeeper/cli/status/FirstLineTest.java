@@ -10,7 +10,7 @@ import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.status.Diagnosis;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.programs.Ports;
 import io.pacekeeper.programs.PostgresServer;
 import io.pacekeeper.programs.TcpProxy;
@@ -125,8 +125,8 @@ class FirstLineTest {
   void withoutAStorePkSaysThatServicesStopAndWarnsOfASecondAddress() throws Exception {
     try (TcpProxy closed = new TcpProxy("127.0.0.1:1")) {
       closed.refuse();
-      Run run =
-          Run.pk(
+      PkCall call =
+          PkCall.pk(
               Map.of(
                   "PACEKEEPER_ZOOKEEPER",
                   closed.connectString(),
@@ -136,7 +136,7 @@ class FirstLineTest {
               "--timeout",
               "300ms");
 
-      assertThat(run.err()).contains("name different stores", "stop their services");
+      assertThat(call.err()).contains("name different stores", "stop their services");
     }
   }
 
@@ -163,8 +163,8 @@ class FirstLineTest {
     }
   }
 
-  private Run status() {
-    return Run.pk(Map.of("PACEKEEPER_STORE", store), "status");
+  private PkCall status() {
+    return PkCall.pk(Map.of("PACEKEEPER_STORE", store), "status");
   }
 
   @ParameterizedTest
@@ -180,9 +180,9 @@ class FirstLineTest {
     assertThat(other.status().health()).isNotEqualTo(ClusterStatus.Health.HEALTHY);
     assertThat(other.recentStatus().orElseThrow().health())
         .isNotEqualTo(ClusterStatus.Health.HEALTHY);
-    Run run = status();
-    assertThat(run.status()).isIn(3, 4);
-    assertThat(run.out())
+    PkCall call = status();
+    assertThat(call.status()).isIn(3, 4);
+    assertThat(call.out())
         .matches("(?s)node1 has (not re|been offline)[^\\n]* since [^\\n]*\\.\\nCheck .*");
   }
 
@@ -202,7 +202,7 @@ class FirstLineTest {
         .startsWith("No node has reached the store since ")
         .contains("can reach " + kind, "node1  UNCLEAN")
         .doesNotContain("with quorum");
-    assertThat(Run.pk(Map.of("PACEKEEPER_STORE", store), "resource", "locate", "ledger").out())
+    assertThat(PkCall.pk(Map.of("PACEKEEPER_STORE", store), "resource", "locate", "ledger").out())
         .startsWith("resource ledger may be active on: node1");
     try (ClusterClient client = settings(store).connect();
         ClusterFollower follower = client.follower()) {

@@ -3,7 +3,7 @@ package io.pacekeeper.cli.status;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Resource;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.testkit.junit.TestCluster;
 import io.pacekeeper.testkit.junit.VirtualCluster;
 import java.time.Duration;
@@ -36,10 +36,10 @@ class HistoryCommandTest {
   }
 
   private String pk(String line) {
-    Run run = virtual.pk(line.split(" "));
-    assertThat(run.err()).isEmpty();
+    PkCall call = virtual.pk(line.split(" "));
+    assertThat(call.err()).isEmpty();
     cluster.advance(Duration.ofSeconds(3));
-    return run.out();
+    return call.out();
   }
 
   @ParameterizedTest(name = "of {0}")

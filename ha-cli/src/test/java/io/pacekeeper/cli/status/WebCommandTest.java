@@ -2,7 +2,7 @@ package io.pacekeeper.cli.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import java.util.Map;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,11 +17,11 @@ class WebCommandTest {
     "--listen 192.0.2.1 --host shop.example, add --key-store or --trusted-proxy"
   })
   void aWrongUseOfProxiesIsNamed(String options, String message) {
-    Run run =
-        Run.pk(
+    PkCall call =
+        PkCall.pk(
             Map.of("PACEKEEPER_ZOOKEEPER", "127.0.0.1:1"),
             ("web --port 0 " + options).split(" ", -1));
 
-    assertThat(run.err()).contains(message).hasLineCount(1);
+    assertThat(call.err()).contains(message).hasLineCount(1);
   }
 }

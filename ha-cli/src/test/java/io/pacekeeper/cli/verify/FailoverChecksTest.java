@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
@@ -55,6 +55,6 @@ class FailoverChecksTest {
   }
 
   private static String verify(String store) {
-    return Run.pk(Map.of("PACEKEEPER_STORE", store), "verify").out();
+    return PkCall.pk(Map.of("PACEKEEPER_STORE", store), "verify").out();
   }
 }

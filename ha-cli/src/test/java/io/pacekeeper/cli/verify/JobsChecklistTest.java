@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.postgresql.PostgresNode;
@@ -107,12 +107,12 @@ class JobsChecklistTest {
         HaNode two = join(store.get(), "two")) {
       await().atMost(WAIT).until(() -> one.isActive("report") || two.isActive("report"));
 
-      Run verify =
+      PkCall verify =
           await("both companions")
               .atMost(WAIT)
               .pollInterval(Duration.ofMillis(500))
               .until(
-                  () -> Run.pk(environment, "verify"),
+                  () -> PkCall.pk(environment, "verify"),
                   run -> run.out().contains("companions (one, two): guarded"));
 
       assertThat(verify.status()).as(verify.out()).isZero();

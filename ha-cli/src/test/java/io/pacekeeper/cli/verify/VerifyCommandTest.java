@@ -10,7 +10,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.zookeeper.ZooKeeperNode;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.charset.StandardCharsets;
@@ -51,7 +51,7 @@ class VerifyCommandTest {
         // The DC stores the configuration after the join.
         assertThat(open.awaitActive("ledger", Duration.ofSeconds(30))).isTrue();
         assertThat(shop.awaitActive("ledger", Duration.ofSeconds(30))).isTrue();
-        Run text = pk("verify", "--cluster", "open");
+        PkCall text = pk("verify", "--cluster", "open");
         assertThat(text.status()).as(text.err()).isEqualTo(Report.PROBLEMS);
         assertThat(text.out())
             .contains("  * credentials: everybody who can reach", "its session lasts 15s");
@@ -67,7 +67,7 @@ class VerifyCommandTest {
         environment.put("PACEKEEPER_CREDENTIALS", "ann:a-password-for-ann");
 
         List<String> results = new ArrayList<>();
-        Run json = pk("verify", "--json");
+        PkCall json = pk("verify", "--json");
         for (JsonNode finding : new ObjectMapper().readTree(json.out()).get("findings")) {
           results.add(finding.get("check").asText() + " " + finding.get("result").asText());
         }
@@ -156,7 +156,7 @@ class VerifyCommandTest {
         .resource(Resource.whileOpen("ledger", activation -> () -> {}).build());
   }
 
-  private Run pk(String... arguments) {
-    return Run.pk(environment, arguments);
+  private PkCall pk(String... arguments) {
+    return PkCall.pk(environment, arguments);
   }
 }

@@ -1,7 +1,7 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.cli.MemoryProvider;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.runtime.NodeSetup;
 import io.pacekeeper.runtime.admin.StoreConnection;
@@ -39,12 +39,12 @@ public final class VirtualCluster {
   }
 
   /** Runs a command. Time passes while it waits. */
-  public Run pk(String... arguments) {
+  public PkCall pk(String... arguments) {
     return withStore(
         store -> {
           MemoryProvider.CONNECTIONS.put(address, store);
           try {
-            return Run.pk(Map.of("PACEKEEPER_STORE", address), arguments);
+            return PkCall.pk(Map.of("PACEKEEPER_STORE", address), arguments);
           } finally {
             MemoryProvider.CONNECTIONS.remove(address);
           }

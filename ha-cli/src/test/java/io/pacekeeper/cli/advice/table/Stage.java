@@ -12,7 +12,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingResult;
-import io.pacekeeper.cli.Run;
+import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.cli.advice.Advice;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.jobs.Job;
@@ -304,8 +304,8 @@ final class Stage implements AutoCloseable {
   }
 
   private void succeed(String... arguments) {
-    Run run = virtual.pk(arguments);
-    assertThat(run.status()).as("pk %s: %s", String.join(" ", arguments), run.err()).isZero();
+    PkCall call = virtual.pk(arguments);
+    assertThat(call.status()).as("pk %s: %s", String.join(" ", arguments), call.err()).isZero();
   }
 
   /** The hold is a colleague's, so that the reader of the advice does not own it. */

@@ -10,20 +10,20 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of {@code pk} in this process.
+ * One call of {@code pk} in this process.
  *
  * @param status its exit status
  * @param out its standard output
  * @param err its standard error output
  */
-public record Run(int status, String out, String err) {
+public record PkCall(int status, String out, String err) {
   /** Runs a command without a terminal. */
-  public static Run pk(Map<String, String> environment, String... arguments) {
+  public static PkCall pk(Map<String, String> environment, String... arguments) {
     return run(environment, Prompt.CONSOLE, arguments);
   }
 
   /** Runs a command at a terminal where somebody gives these answers, one after the other. */
-  public static Run answering(
+  public static PkCall answering(
       List<String> answers, Map<String, String> environment, String... arguments) {
     Queue<String> left = new ArrayDeque<>(answers);
     Prompt prompt =
@@ -42,12 +42,12 @@ public record Run(int status, String out, String err) {
     return run(environment, prompt, arguments);
   }
 
-  private static Run run(Map<String, String> environment, Prompt prompt, String... arguments) {
+  private static PkCall run(Map<String, String> environment, Prompt prompt, String... arguments) {
     StringWriter out = new StringWriter();
     StringWriter err = new StringWriter();
     int status =
         Pk.run(
             environment, prompt, new PrintWriter(out, true), new PrintWriter(err, true), arguments);
-    return new Run(status, out.toString(), err.toString());
+    return new PkCall(status, out.toString(), err.toString());
   }
 }
