@@ -35,8 +35,8 @@ public final class ShardBenchmark {
   /** A cluster in which nothing has started or stopped for so long is at rest. */
   private static final Duration QUIET = Duration.ofSeconds(3);
 
-  /** The figures of one run, with times in milliseconds. */
-  private record Run(
+  /** The figures of one measurement, with times in milliseconds. */
+  private record Measurement(
       double joined,
       double firstMove,
       double total,
@@ -58,15 +58,16 @@ public final class ShardBenchmark {
     Path folder = Files.createTempDirectory("shard-benchmark");
     System.err.println("The logs are in " + folder);
     Machine machine = new Machine();
-    Map<Placer, List<Run>> runs = new EnumMap<>(Placer.class);
+    Map<Placer, List<Measurement>> measurements = new EnumMap<>(Placer.class);
     try (ServerJvm server = ServerJvm.start(folder)) {
       for (int repetition = 1; repetition <= repetitions; repetition++) {
         machine.sample();
         // Pacekeeper is first, so Helix gets the warmer server.
         for (Placer placer : Placer.values()) {
-          Run run = run(placer, server.store(), folder.resolve(repetition + "-" + placer));
-          System.err.println(placer.title + ": " + run);
-          runs.computeIfAbsent(placer, unused -> new ArrayList<>()).add(run);
+          Measurement measurement =
+              run(placer, server.store(), folder.resolve(repetition + "-" + placer));
+          System.err.println(placer.title + ": " + measurement);
+          measurements.computeIfAbsent(placer, unused -> new ArrayList<>()).add(measurement);
           server.store().clear();
           server.forget();
         }
@@ -77,24 +78,26 @@ public final class ShardBenchmark {
     System.out.println(
         "\n| | joined, ms | first move, ms | has its share, ms | chosen delay, ms | without the delay, ms | share | moves | active twice |");
     System.out.println("|---".repeat(9) + "|");
-    runs.forEach((placer, own) -> System.out.println(row(placer, own)));
+    measurements.forEach((placer, own) -> System.out.println(row(placer, own)));
   }
 
-  private static String row(Placer placer, List<Run> runs) {
-    return Stream.<ToDoubleFunction<Run>>of(
-            Run::joined,
-            Run::firstMove,
-            Run::total,
-            Run::delay,
-            run -> run.total - run.delay,
-            Run::share,
-            Run::moves,
-            Run::twice)
-        .map(figure -> Summary.of(runs.stream().map(figure::applyAsDouble).toList()).toString())
+  private static String row(Placer placer, List<Measurement> measurements) {
+    return Stream.<ToDoubleFunction<Measurement>>of(
+            Measurement::joined,
+            Measurement::firstMove,
+            Measurement::total,
+            Measurement::delay,
+            measurement -> measurement.total - measurement.delay,
+            Measurement::share,
+            Measurement::moves,
+            Measurement::twice)
+        .map(
+            figure ->
+                Summary.of(measurements.stream().map(figure::applyAsDouble).toList()).toString())
         .collect(Collectors.joining(" | ", "| " + placer.title + " | ", " |"));
   }
 
-  private static Run run(Placer placer, Store store, Path folder) throws Exception {
+  private static Measurement run(Placer placer, Store store, Path folder) throws Exception {
     Path evidence = Files.createFile(Files.createDirectories(folder).resolve("evidence"));
     List<DrivenJvm> jvms = new ArrayList<>();
     try {
@@ -154,7 +157,8 @@ public final class ShardBenchmark {
         });
   }
 
-  private static Run evaluate(Placer placer, List<EvidenceLine> all, long begun, long joined) {
+  private static Measurement evaluate(
+      Placer placer, List<EvidenceLine> all, long begun, long joined) {
     String newcomer = ParticipantOptions.nameOf(NODES - 1);
     List<EvidenceLine> since = all.stream().filter(line -> line.nanos() - begun > 0).toList();
     List<EvidenceLine> starts = since.stream().filter(line -> line.event() == Event.START).toList();
@@ -169,8 +173,8 @@ public final class ShardBenchmark {
     if (placer == Placer.PACEKEEPER && !check.violations().isEmpty()) {
       throw new IllegalStateException("what must never be: " + check.violations());
     }
-    Run run =
-        new Run(
+    Measurement measurement =
+        new Measurement(
             (joined - begun) / 1e6,
             (first - begun) / 1e6,
             (last - begun) / 1e6,
@@ -180,9 +184,9 @@ public final class ShardBenchmark {
             check.gaps().stream()
                 .filter(gap -> gap.nanos() < 0 && gap.since() - begun > 0)
                 .count());
-    if (run.firstMove < run.delay) {
+    if (measurement.firstMove < measurement.delay) {
       throw new IllegalStateException("a shard has moved within the delay: correct DELAY_MILLIS");
     }
-    return run;
+    return measurement;
   }
 }

@@ -101,7 +101,7 @@ public final class Demo {
       start(node);
     }
     progress.await("the cluster to form", cluster::isThere);
-    endStandbyOfEarlierRuns();
+    endStandbyOfEarlierDemos();
     awaitAllAtWork();
     cluster
         .client()
@@ -123,7 +123,7 @@ public final class Demo {
     StartupLoad.awaitEnd();
   }
 
-  private void endStandbyOfEarlierRuns() {
+  private void endStandbyOfEarlierDemos() {
     for (ClusterStatus.NodeStatus node : cluster.client().status().nodes()) {
       if (node.standby()) {
         setStandby(node.name(), false);

@@ -45,7 +45,7 @@ class TestContextsTest {
   private static final Duration WAIT = Duration.ofSeconds(30);
   private static final String DATABASE = "jdbc:h2:mem:contexts";
 
-  private final List<Run> runs = new CopyOnWriteArrayList<>();
+  private final List<BegunClass> begunClasses = new CopyOnWriteArrayList<>();
   private Connection database;
 
   @Configuration(proxyBeanMethods = false)
@@ -63,7 +63,7 @@ class TestContextsTest {
 
     @Bean
     Resource report() {
-      return Job.fixedDelay("report", Duration.ofHours(1), run -> {}).build();
+      return Job.fixedDelay("report", Duration.ofHours(1), begun -> {}).build();
     }
   }
 
@@ -108,7 +108,7 @@ class TestContextsTest {
 
   @AfterEach
   void closeAll() throws SQLException {
-    runs.forEach(Run::closeContext);
+    begunClasses.forEach(BegunClass::closeContext);
     database.close();
   }
 
@@ -116,13 +116,13 @@ class TestContextsTest {
   void onlyTheContextInUseRunsAndItCanWrite() throws Exception {
     for (OfAUser test :
         List.of(new Plain(), new Cheap(), new Plain(), new Outlet(), new Plain(), new Cheap())) {
-      Run run = begin(test);
-      run.write();
-      assertThat(runs)
+      BegunClass begun = begin(test);
+      begun.write();
+      assertThat(begunClasses)
           .map(other -> other.test.node)
           .filteredOn(node -> node.isActive("ledger") || node.isActive("report"))
           .containsOnly(test.node);
-      run.end();
+      begun.end();
     }
   }
 
@@ -130,15 +130,15 @@ class TestContextsTest {
   void contextsWithOneNameInARealStoreTakeTurnsToo(@TempDir Path store) throws Exception {
     InARealStore.store = store;
     for (OfAUser test : List.of(new InARealStore(), new CheapInARealStore(), new InARealStore())) {
-      Run run = begin(test);
-      run.write();
-      run.end();
+      BegunClass begun = begin(test);
+      begun.write();
+      begun.end();
     }
   }
 
   @Test
   void classesThatShareAContextKeepItsServices() throws Exception {
-    Run first = begin(new Plain());
+    BegunClass first = begin(new Plain());
     long token = first.write();
     first.end();
 
@@ -147,7 +147,7 @@ class TestContextsTest {
 
   @Test
   void aNewContextCanWriteAfterADirtyOneWhoseNodeHasJoinedOften() throws Exception {
-    Run first = begin(new Plain());
+    BegunClass first = begin(new Plain());
     for (int i = 0; i < 5; i++) {
       first.write();
       assertThat(first.test.node.leave()).succeedsWithin(WAIT);
@@ -169,9 +169,9 @@ class TestContextsTest {
 
   @Test
   void aNestedClassWithItsOwnContextTakesTurnsWithTheOuterOne() throws Exception {
-    Run outer = begin(new Plain());
+    BegunClass outer = begin(new Plain());
     outer.write();
-    Run nested = begin(new Cheap());
+    BegunClass nested = begin(new Cheap());
     long token = nested.write();
     outer.spring.prepareTestInstance(outer.test);
 
@@ -182,32 +182,32 @@ class TestContextsTest {
 
   @Test
   void aTestOnAnotherThreadStopsNoServiceOfThisOne() throws Exception {
-    Run run = begin(new Plain());
-    run.write();
-    Activation ledger = run.test.node.activation("ledger").orElseThrow();
+    BegunClass begun = begin(new Plain());
+    begun.write();
+    Activation ledger = begun.test.node.activation("ledger").orElseThrow();
 
     writeOnAnotherThread(new Cheap());
-    run.beginMethod();
+    begun.beginMethod();
 
     assertThat(ledger.isValid()).isTrue();
   }
 
   @Test
   void aTestOnAnotherThreadRestartsNoServiceOfAContextThatWaitsForItsFirstTest() throws Exception {
-    Run run = begin(new Plain());
-    HaNode node = run.spring.getTestContext().getApplicationContext().getBean(HaNode.class);
+    BegunClass begun = begin(new Plain());
+    HaNode node = begun.spring.getTestContext().getApplicationContext().getBean(HaNode.class);
     assertThat(node.awaitActive("ledger", WAIT)).isTrue();
     Activation ledger = node.activation("ledger").orElseThrow();
 
     writeOnAnotherThread(new Cheap());
-    run.beginMethod();
+    begun.beginMethod();
 
     assertThat(ledger.isValid()).isTrue();
   }
 
   @Test
   void anUnusedContextRunsAgainAfterATestOnAnotherThread() throws Exception {
-    Run first = begin(new Plain());
+    BegunClass first = begin(new Plain());
     first.write();
     first.end();
 
@@ -219,16 +219,16 @@ class TestContextsTest {
   @Test
   void theEndOfAParallelClassRestartsNoServiceOfTheSharedContext() throws Exception {
     writeOnAnotherThread(new Plain());
-    Run parallel = runs.get(0);
-    Run rival = begin(new Cheap());
+    BegunClass parallel = begunClasses.get(0);
+    BegunClass rival = begin(new Cheap());
     rival.write();
     rival.end();
-    Run run = begin(new AlsoPlain());
-    run.beginMethod();
-    Activation ledger = run.test.node.activation("ledger").orElseThrow();
+    BegunClass begun = begin(new AlsoPlain());
+    begun.beginMethod();
+    Activation ledger = begun.test.node.activation("ledger").orElseThrow();
 
     parallel.end();
-    run.beginMethod();
+    begun.beginMethod();
 
     assertThat(ledger.isValid()).isTrue();
   }
@@ -246,15 +246,15 @@ class TestContextsTest {
     return () -> {};
   }
 
-  private Run begin(OfAUser test) throws Exception {
-    Run run = new Run(test, new TestContextManager(test.getClass()));
-    runs.add(run);
-    run.spring.beforeTestClass();
-    return run;
+  private BegunClass begin(OfAUser test) throws Exception {
+    BegunClass begun = new BegunClass(test, new TestContextManager(test.getClass()));
+    begunClasses.add(begun);
+    begun.spring.beforeTestClass();
+    return begun;
   }
 
   /** A test class that has begun. */
-  private record Run(OfAUser test, TestContextManager spring) {
+  private record BegunClass(OfAUser test, TestContextManager spring) {
     void beginMethod() throws Exception {
       spring.prepareTestInstance(test);
       spring.beforeTestMethod(test, Object.class.getMethod("toString"));

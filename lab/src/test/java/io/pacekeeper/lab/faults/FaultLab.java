@@ -94,7 +94,7 @@ public final class FaultLab {
           journal.say("time is up before step %d", step.number());
           break;
         }
-        new StepRun(step).run();
+        new StepExecution(step).run();
       }
       // What could still go wrong has the time of a lease to do so.
       long calm = System.nanoTime();
@@ -169,7 +169,7 @@ public final class FaultLab {
   }
 
   /** One step: its faults come and go, each at its own time. */
-  private final class StepRun {
+  private final class StepExecution {
     private final Schedule.Step step;
     private final List<Event> events = new ArrayList<>();
     private final List<Injected> injected = new ArrayList<>();
@@ -181,7 +181,7 @@ public final class FaultLab {
     /** Something to do, at a time from the step's beginning. */
     private record Event(Duration at, Runnable todo) {}
 
-    StepRun(Schedule.Step step) {
+    StepExecution(Schedule.Step step) {
       this.step = step;
       for (Schedule.Fault fault : step.faults()) {
         events.add(new Event(fault.after(), () -> inject(fault)));

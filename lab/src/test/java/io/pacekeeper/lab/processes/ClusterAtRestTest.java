@@ -36,7 +36,7 @@ class ClusterAtRestTest {
     try (EvidenceCluster cluster = EvidenceCluster.start(folder, shape, "node1", "node2", "node3");
         RawZooKeeper zooKeeper = new RawZooKeeper(cluster.zooKeeper().connectString())) {
       awaitRest(zooKeeper);
-      Duration rest = Duration.ofSeconds(LongRun.times(10, 30));
+      Duration rest = Duration.ofSeconds(LongMode.times(10, 30));
       SortedMap<String, Stat> before = zooKeeper.tree(EvidenceCluster.ROOT);
       EvidenceCluster.pass(rest);
       SortedMap<String, Stat> after = zooKeeper.tree(EvidenceCluster.ROOT);
@@ -53,7 +53,7 @@ class ClusterAtRestTest {
       }
       cluster.assertAllAlive();
       assertThat(cluster.check().violations()).isEmpty();
-      LongRun.result(
+      LongMode.result(
           "rest seconds=%d znodes=%d renewals=%d other_writes=0",
           rest.toSeconds(), after.size(), renewals);
     }

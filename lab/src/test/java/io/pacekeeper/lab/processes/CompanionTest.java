@@ -80,7 +80,7 @@ class CompanionTest {
     try (EvidenceCluster cluster = EvidenceCluster.start(folder, PATIENT, NODES)) {
       cluster.awaitCompanions(NODES);
       List<Long> millis = new ArrayList<>();
-      for (int run = 0; run < LongRun.times(2, 20); run++) {
+      for (int run = 0; run < LongMode.times(2, 20); run++) {
         String victim = cluster.busyNode(run % 2 == 0);
         millis.addAll(killAndAwait(cluster, victim));
         cluster.join(victim);
@@ -88,7 +88,7 @@ class CompanionTest {
         cluster.awaitCompanions(victim);
       }
       millis.sort(Long::compare);
-      LongRun.result(
+      LongMode.result(
           "kill9 with companion, ms: median=%d max=%d n=%d of %s",
           millis.get(millis.size() / 2), millis.get(millis.size() - 1), millis.size(), millis);
     }
@@ -121,7 +121,7 @@ class CompanionTest {
   }
 
   static Stream<Duration> leases() {
-    return LongRun.times(1, 2) == 1
+    return LongMode.times(1, 2) == 1
         ? Stream.of(Duration.ofSeconds(4))
         : Stream.of(Duration.ofSeconds(4), Duration.ofSeconds(20));
   }
@@ -135,7 +135,7 @@ class CompanionTest {
     List<Long> elsewhere = new ArrayList<>();
     try (EvidenceCluster cluster = EvidenceCluster.start(folder, shape, NODES)) {
       cluster.awaitCompanions(NODES);
-      for (int run = 0; run < LongRun.times(1, 20); run++) {
+      for (int run = 0; run < LongMode.times(1, 20); run++) {
         String victim = cluster.busyNode(run % 2 == 0);
         long stopped = System.nanoTime();
         long gone = pauseUntilKilled(cluster, victim);
@@ -149,7 +149,7 @@ class CompanionTest {
       }
       assertThat(cluster.check().violations()).isEmpty();
     }
-    LongRun.result(
+    LongMode.result(
         "paused with companion lease_ms=%d n=%d killed=%d twice=0"
             + " gone_before_the_lease_ends_ms=%s started_elsewhere_after_ms=%s",
         lease.toMillis(), early.size(), early.size(), early, elsewhere);
@@ -318,7 +318,7 @@ class CompanionTest {
 
       assertThat(document(cluster, "fencing/node2")).contains("the next JVM on its machine");
       assertThat(cluster.check().violations()).isEmpty();
-      LongRun.result(
+      LongMode.result(
           "killed container: joined_after_ms=%d gaps_ms=%s",
           (joined - killed) / 1_000_000,
           cluster.check().gaps().stream()

@@ -25,7 +25,7 @@ class HandoverTest {
 
   @Test
   void anIdleServiceIsHandedOverWhenItsNodeLeaves() throws Exception {
-    int runs = LongRun.times(2, 21);
+    int runs = LongMode.times(2, 21);
     List<Long> micros = new ArrayList<>();
     try (EvidenceCluster cluster =
         EvidenceCluster.start(folder, SHAPE, "node1", "node2", "node3")) {
@@ -43,7 +43,7 @@ class HandoverTest {
       }
     }
     micros.sort(Long::compare);
-    LongRun.result(
+    LongMode.result(
         "handover n=%d twice=0 median_us=%d max_us=%d",
         micros.size(), micros.get(micros.size() / 2), micros.get(micros.size() - 1));
   }

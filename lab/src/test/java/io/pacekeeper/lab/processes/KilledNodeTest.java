@@ -68,7 +68,7 @@ class KilledNodeTest {
           .isEmpty();
       for (Gap gap : cluster.check().gaps()) {
         if (gap.since() - killed > 0 && gap.from().equals(victim)) {
-          LongRun.result(
+          LongMode.result(
               "kill9 resource=%s from=%s to=%s gap_ms=%d",
               gap.resource(), gap.from(), gap.to(), gap.nanos() / 1_000_000);
         }

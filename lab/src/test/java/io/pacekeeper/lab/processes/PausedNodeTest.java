@@ -41,7 +41,7 @@ class PausedNodeTest {
     int begun = 0;
     try (EvidenceCluster cluster =
         EvidenceCluster.start(folder, shape, "node1", "node2", "node3")) {
-      for (int run = 0; run < LongRun.times(2, 20); run++) {
+      for (int run = 0; run < LongMode.times(2, 20); run++) {
         String victim = cluster.busyNode(run % 2 == 0);
         Resumed resumed = pausePastLease(cluster, victim);
         micros.add(resumed.goneMicros());
@@ -52,7 +52,7 @@ class PausedNodeTest {
       assertThat(cluster.check().violations()).isEmpty();
     }
     micros.sort(Long::compare);
-    LongRun.result(
+    LongMode.result(
         "sigcont n=%d halted=%d begun=%d twice=0 median_us=%d max_us=%d all_us=%s",
         micros.size(),
         micros.size(),
@@ -126,7 +126,7 @@ class PausedNodeTest {
         EvidenceCluster.start(folder, shape, "node1", "node2", "node3")) {
       Map<String, Set<String>> before = cluster.active();
       int events = changes(cluster);
-      int runs = LongRun.times(4, 20);
+      int runs = LongMode.times(4, 20);
       for (int run = 0; run < runs; run++) {
         String victim = cluster.busyNode(run % 2 == 0);
         // Any phase between two renewals.
@@ -141,7 +141,7 @@ class PausedNodeTest {
       assertThat(cluster.active()).isEqualTo(before);
       assertThat(changes(cluster)).as("starts and stops").isEqualTo(events);
       assertThat(cluster.check().violations()).isEmpty();
-      LongRun.result(
+      LongMode.result(
           "pause n=%d pause_ms=%d lease_ms=%d moved=0",
           runs, lease.dividedBy(3).toMillis(), lease.toMillis());
     }

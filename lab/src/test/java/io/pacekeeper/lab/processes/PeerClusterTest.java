@@ -63,7 +63,8 @@ class PeerClusterTest {
                 .filter(line -> line.contains("runs on the promises of"))
                 .count();
       }
-      LongRun.result("peers minutes=%d stops=0 times_on_promises=%d", time.toMinutes(), onPromises);
+      LongMode.result(
+          "peers minutes=%d stops=0 times_on_promises=%d", time.toMinutes(), onPromises);
     }
   }
 

@@ -59,7 +59,7 @@ class WedgedExecutorTest {
       assertThat(ended).as("%s has ended within %s", victim, within).isTrue();
       assertThat(cluster.output(victim)).contains("no operation thread has responded");
       cluster.awaitEverythingActiveOnce();
-      LongRun.result(
+      LongMode.result(
           "wedged executor: status=%d gone_ms=%d elsewhere_ms=%d",
           cluster.process(victim).exitValue(), millis, (System.nanoTime() - since) / 1_000_000);
     }

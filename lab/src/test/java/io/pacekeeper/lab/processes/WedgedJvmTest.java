@@ -229,7 +229,7 @@ class WedgedJvmTest {
     assertThat(held).as("what %s ran to its end", victim).isNotEmpty();
     EvidenceCluster.patiently().until(() -> elsewhere(held).size() == held.size());
     List<Long> millis = elsewhere(held).stream().map(at -> (at - since) / 1_000_000).toList();
-    LongRun.result(
+    LongMode.result(
         "wedged %s: status=%d gone_ms=%d elsewhere_ms=%s bound_ms=%d",
         what, process.exitValue(), (gone - since) / 1_000_000, millis, bound.toMillis());
     assertThat(millis)

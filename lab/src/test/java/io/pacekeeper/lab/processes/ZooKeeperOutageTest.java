@@ -31,7 +31,7 @@ class ZooKeeperOutageTest {
   @TempDir Path folder;
 
   static Stream<Duration> outages() {
-    return LongRun.times(0, 1) == 1
+    return LongMode.times(0, 1) == 1
         ? Stream.of(Duration.ofMinutes(2), Duration.ofMinutes(10))
         : Stream.of(SHAPE.lease().multipliedBy(3));
   }
@@ -64,7 +64,7 @@ class ZooKeeperOutageTest {
       for (String node : NODES) {
         assertThat(cluster.output(node)).doesNotContain("halt").doesNotContain("is killed");
       }
-      LongRun.result(
+      LongMode.result(
           "outage seconds=%d nodes=%d resources=%d stopped_ms=%d back_ms=%d starts=%d"
               + " twice=0 halted=0",
           outage.toSeconds(),

@@ -6,10 +6,10 @@ import java.util.Locale;
  * Whether a test is to take its time: {@code -Dpacekeeper.long=true} makes faults last as long, and
  * be repeated as often, as it takes to state figures. Otherwise it does what fits in every build.
  */
-final class LongRun {
+final class LongMode {
   private static final boolean WANTED = Boolean.getBoolean("pacekeeper.long");
 
-  private LongRun() {}
+  private LongMode() {}
 
   /** Returns the first in every build, the second in a long run. */
   static int times(int always, int wanted) {
