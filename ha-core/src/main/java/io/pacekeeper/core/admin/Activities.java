@@ -193,7 +193,7 @@ public final class Activities {
    * may depend on that primary, so the replica keeps failing and runs only briefly between
    * restarts.
    */
-  static boolean awaitsCopy(ClusterView view, String resource, @Nullable String node) {
+  static boolean awaitsReplica(ClusterView view, String resource, @Nullable String node) {
     NodeState target = node == null ? null : view.cib().nodes().get(node);
     if (target == null || target.membership() != NodeState.Membership.ONLINE) {
       return false;

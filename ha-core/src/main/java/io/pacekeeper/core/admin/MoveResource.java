@@ -28,7 +28,8 @@ public record MoveResource(
 
   @Override
   public boolean isEarly(ClusterView view) {
-    return Activities.isUnreported(view, resource) || Activities.awaitsCopy(view, resource, node);
+    return Activities.isUnreported(view, resource)
+        || Activities.awaitsReplica(view, resource, node);
   }
 
   @Override

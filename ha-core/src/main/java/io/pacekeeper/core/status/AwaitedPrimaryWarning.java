@@ -5,9 +5,9 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.LastPrimary;
 import io.pacekeeper.core.document.Problem;
-import io.pacekeeper.core.scheduler.facts.Copies;
-import io.pacekeeper.core.scheduler.facts.Copy;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.Replica;
+import io.pacekeeper.core.scheduler.facts.Replicas;
 import io.pacekeeper.core.scheduler.facts.Vacancies;
 import io.pacekeeper.core.status.MoveTrials.Move;
 import java.time.temporal.ChronoUnit;
@@ -46,23 +46,23 @@ final class AwaitedPrimaryWarning {
     IntPredicate usable = n -> MoveTrials.isUsable(index.nodes.get(n));
     for (LastPrimary last : running) {
       int r = index.resource(last.resource());
-      Copies copies = r < 0 ? null : Copies.of(index, usable, r);
-      if (copies != null
-          && Vacancies.of(copies, index, usable).awaited().contains(last)
+      Replicas replicas = r < 0 ? null : Replicas.of(index, usable, r);
+      if (replicas != null
+          && Vacancies.of(replicas, index, usable).awaited().contains(last)
           && (!usable.test(index.node(last.node()))
-              || copies.allowed().anyMatch(Copy::isStarted))) {
+              || replicas.allowed().anyMatch(Replica::isStarted))) {
         Set<String> waiting =
-            Stream.concat(copies.members().stream(), copies.leaders().stream())
+            Stream.concat(replicas.members().stream(), replicas.leaders().stream())
                 .map(one -> index.resources.get(one).id())
                 .collect(Collectors.toSet());
-        Problem problem = problem(last, copies, index).holdingBack(waiting);
+        Problem problem = problem(last, replicas, index).holdingBack(waiting);
         waiting.forEach(id -> warnings.put(id, problem));
       }
     }
     return warnings;
   }
 
-  private static Problem problem(LastPrimary last, Copies copies, DecisionIndex index) {
+  private static Problem problem(LastPrimary last, Replicas replicas, DecisionIndex index) {
     int awaited = index.node(last.node());
     String cause =
         "%s waits until %s for its last primary on %s, because all its instances were down, and then promotes a replica even if that is behind"
@@ -72,7 +72,7 @@ final class AwaitedPrimaryWarning {
                 last.node());
     String remedy =
         wayBack(index.nodes.get(awaited))
-            + wayOut(last, copies, index)
+            + wayOut(last, replicas, index)
                 .map(
                     move ->
                         " or, if you accept the loss of the writes that the replica on %s lacks, run %s"
@@ -95,20 +95,20 @@ final class AwaitedPrimaryWarning {
    * runs, because the instances start only after their IP address, the command moves that address
    * instead.
    */
-  private static Optional<Move> wayOut(LastPrimary last, Copies copies, DecisionIndex index) {
-    return copies
+  private static Optional<Move> wayOut(LastPrimary last, Replicas replicas, DecisionIndex index) {
+    return replicas
         .allowed()
-        .filter(copy -> copy.node() != index.node(last.node()) && copy.score() >= 0)
-        .filter(copy -> copy.isStarted() || !copies.leaders().isEmpty())
-        .max(Comparator.comparing(Copy::isStarted).thenComparingLong(Copy::score))
+        .filter(replica -> replica.node() != index.node(last.node()) && replica.score() >= 0)
+        .filter(replica -> replica.isStarted() || !replicas.leaders().isEmpty())
+        .max(Comparator.comparing(Replica::isStarted).thenComparingLong(Replica::score))
         .map(
-            copy ->
+            replica ->
                 new Move(
-                    copy.isStarted()
+                    replica.isStarted()
                         ? last.resource()
-                        : index.resources.get(Iterables.getLast(copies.leaders())).id(),
+                        : index.resources.get(Iterables.getLast(replicas.leaders())).id(),
                     last.node(),
-                    index.nodeName(copy.node()),
-                    copy.isStarted()));
+                    index.nodeName(replica.node()),
+                    replica.isStarted()));
   }
 }

@@ -127,11 +127,11 @@ class ReplicatedStoreTest {
   }
 
   private void write(TestCluster cluster, String node, String entry) throws IOException {
-    ActiveInstance copy =
+    ActiveInstance replica =
         cluster.node(node).locateAll("store").stream()
             .filter(one -> one.node().equals(node))
             .findAny()
             .orElseThrow();
-    port.post(copy, "/entries", entry, Duration.ofSeconds(10));
+    port.post(replica, "/entries", entry, Duration.ofSeconds(10));
   }
 }

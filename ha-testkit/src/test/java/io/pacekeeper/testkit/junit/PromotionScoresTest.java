@@ -36,10 +36,10 @@ class PromotionScoresTest {
   private volatile Runnable onPromotion = () -> {};
 
   /** Knows how far it is only at the end of its start. */
-  private final class Copy implements ResourceAgent {
+  private final class Replica implements ResourceAgent {
     private final String name;
 
-    Copy(String name) {
+    Replica(String name) {
       this.name = name;
     }
 
@@ -62,8 +62,8 @@ class PromotionScoresTest {
     public void stop() {}
   }
 
-  private Resource.Builder copy(String id, String node) {
-    return Resource.of(id, () -> new Copy(id + "@" + node))
+  private Resource.Builder replica(String id, String node) {
+    return Resource.of(id, () -> new Replica(id + "@" + node))
         .promotable(clone -> {})
         .monitor(ofSeconds(2), ofSeconds(5))
         .monitor(ofSeconds(1), ofSeconds(5), OnFail.RESTART, Role.PROMOTED);
@@ -87,7 +87,7 @@ class PromotionScoresTest {
   @ParameterizedTest
   @ValueSource(ints = {-1, 0, 99})
   void aRestartedPrimaryWithALowerScoreGivesWayAtOnce(int score) {
-    String first = start(node -> List.of(copy("db", node)));
+    String first = start(node -> List.of(replica("db", node)));
 
     restartWithScore(first, score);
 
@@ -97,7 +97,7 @@ class PromotionScoresTest {
   @ParameterizedTest
   @ValueSource(ints = {100, 101})
   void aRestartedPrimaryThatKeepsItsScoreKeepsItsRole(int score) {
-    String first = start(node -> List.of(copy("db", node)));
+    String first = start(node -> List.of(replica("db", node)));
 
     restartWithScore(first, score);
 
@@ -106,7 +106,7 @@ class PromotionScoresTest {
 
   @Test
   void aPrimaryThatHasRestartedInPlaceIsAWholeReplicaAfterItsDemotion() {
-    String first = start(node -> List.of(copy("db", node)));
+    String first = start(node -> List.of(replica("db", node)));
     restartWithScore(first, 100);
     assertThat(seenFromElsewhere(first).published()).containsOnlyKeys("address", "writes");
 
@@ -128,7 +128,7 @@ class PromotionScoresTest {
   @Test
   void aRestartedPrimaryWinsATie() {
     scores.put("db@node2", 1000);
-    start(node -> List.of(copy("db", node)));
+    start(node -> List.of(replica("db", node)));
 
     restartWithScore("node2", 100);
 
@@ -138,7 +138,7 @@ class PromotionScoresTest {
   @Test
   void aLowerScoreThatIsStillTheBestIsPromotedAgain() {
     scores.put("db@node2", 300);
-    start(node -> List.of(copy("db", node)));
+    start(node -> List.of(replica("db", node)));
 
     restartWithScore("node2", 200);
 
@@ -147,7 +147,7 @@ class PromotionScoresTest {
 
   @Test
   void aPreferenceForItsNodeDoesNotOutweighAScoreBelowZero() {
-    start(node -> List.of(copy("db", node).prefers("node2", 1000, Role.PROMOTED)));
+    start(node -> List.of(replica("db", node).prefers("node2", 1000, Role.PROMOTED)));
 
     restartWithScore("node2", -1);
 
@@ -161,7 +161,7 @@ class PromotionScoresTest {
         start(
             node ->
                 List.of(
-                    copy("db", node),
+                    replica("db", node),
                     Resource.whileOpen(
                             "writer",
                             activation -> {
@@ -181,7 +181,9 @@ class PromotionScoresTest {
   void noMemberOfAGroupIsPromotedBesideAnEmptyMember() {
     String first =
         start(
-            node -> List.of(copy("proxy", node).group("all", 0), copy("db", node).group("all", 1)));
+            node ->
+                List.of(
+                    replica("proxy", node).group("all", 0), replica("db", node).group("all", 1)));
     scores.put("db@" + first, -1);
 
     cluster.failMonitor("proxy", first);
@@ -195,7 +197,9 @@ class PromotionScoresTest {
   void anOrderedPromotionDoesNotBeginOnceTheScoreIsBelowZero() {
     String first =
         start(
-            node -> List.of(copy("proxy", node).group("all", 0), copy("db", node).group("all", 1)));
+            node ->
+                List.of(
+                    replica("proxy", node).group("all", 0), replica("db", node).group("all", 1)));
     onPromotion =
         () -> {
           onPromotion = () -> {};
@@ -213,7 +217,7 @@ class PromotionScoresTest {
   void copiesThatAreAllEmptyWaitForAScore() {
     cluster.nodes().forEach(node -> scores.put("db@" + node, -1));
     Iterator<String> names = cluster.nodes().iterator();
-    cluster.start(node -> node.resource(copy("db", names.next()).build()));
+    cluster.start(node -> node.resource(replica("db", names.next()).build()));
     cluster.advance(ofSeconds(30));
     assertThat(promotions).isEmpty();
     assertThat(cluster.node("node1").status().health()).isEqualTo(Health.FAILED);

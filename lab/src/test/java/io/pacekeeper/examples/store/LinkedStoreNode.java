@@ -31,7 +31,8 @@ public final class LinkedStoreNode {
     public boolean works(Activation activation) {
       return super.works(activation)
           && (!Files.exists(linked)
-              || node.locateAll("store").stream().anyMatch(copy -> copy.role() == Role.PROMOTED));
+              || node.locateAll("store").stream()
+                  .anyMatch(replica -> replica.role() == Role.PROMOTED));
     }
   }
 

@@ -86,7 +86,7 @@ class StoreExampleTest {
     for (String node : List.of("node1", "node2", "node3")) {
       start(node);
     }
-    awaitThreeCopies();
+    awaitThreeReplicas();
     assertThat(primary().node()).isEqualTo("node3");
     Files.createFile(folder.resolve("linked"));
   }
@@ -102,7 +102,7 @@ class StoreExampleTest {
       SOON.until(() -> !failures(replica).isEmpty());
       Files.delete(sick);
     }
-    awaitThreeCopies();
+    awaitThreeReplicas();
 
     Instant sickSince = Instant.now();
     Files.createFile(folder.resolve("node3/sick"));
@@ -136,7 +136,7 @@ class StoreExampleTest {
 
     int writes = confirmed.size();
     SOON.atMost(ofMinutes(1)).until(() -> confirmed.size() > writes + 20);
-    awaitThreeCopies();
+    awaitThreeReplicas();
     assertThat(terms(nodes.get("node1"))).isEmpty();
     assertThat(terms(nodes.get("node2"))).isEmpty();
     assertNoConfirmedWriteIsLost();
@@ -155,13 +155,13 @@ class StoreExampleTest {
     report("the kill", kill, "node3");
     Files.delete(entries("node3"));
     start("node3");
-    awaitThreeCopies();
+    awaitThreeReplicas();
 
     String before = primary().node();
     Instant command = Instant.now();
     cluster.admin().switchover("store", "node3").apply();
     report("the command", command, before);
-    awaitThreeCopies();
+    awaitThreeReplicas();
 
     Files.createFile(folder.resolve("node3/sick"));
     SOON.until(() -> failures("node3").size() >= 3);
@@ -220,7 +220,7 @@ class StoreExampleTest {
   }
 
   /** Waits until each node has a companion and a copy, and the replicas have set their scores. */
-  private void awaitThreeCopies() {
+  private void awaitThreeReplicas() {
     SOON.until(
         () ->
             cluster.locate("store").instances().size() == 3

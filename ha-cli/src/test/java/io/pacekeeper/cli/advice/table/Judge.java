@@ -106,7 +106,7 @@ final class Judge implements AutoCloseable {
     }
     stage.virtual.timeline().after(ofSeconds(1).toNanos(), this::tick);
     second++;
-    boolean missing = stage.isDown() || stage.lacksCopy();
+    boolean missing = stage.isDown() || stage.lacksReplica();
     int downFor = lasted("down", stage.isDown());
     int missingFor = lasted("missing", missing);
     int wellFor = lasted("well", recovered && !missing);

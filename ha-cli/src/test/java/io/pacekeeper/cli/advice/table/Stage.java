@@ -285,7 +285,7 @@ final class Stage implements AutoCloseable {
     return !unwanted && !ids().stream().allMatch(this::serves);
   }
 
-  boolean lacksCopy() {
+  boolean lacksReplica() {
     return (kind == Kind.CLONE || kind == Kind.PRIMARY)
         && !unwanted
         && !incident.is("capacity")
@@ -454,7 +454,7 @@ final class Stage implements AutoCloseable {
   /** Waits, and runs the first command that is advised. That must bring the work back. */
   void follow(int seconds) {
     pass(seconds);
-    if (!isDown() && !lacksCopy()) {
+    if (!isDown() && !lacksReplica()) {
       return;
     }
     ClusterView view = view();

@@ -5,9 +5,9 @@ import io.pacekeeper.core.document.LastPrimary;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.scheduler.engine.FailedStarts;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
-import io.pacekeeper.core.scheduler.facts.Copies;
-import io.pacekeeper.core.scheduler.facts.Copy;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.Replica;
+import io.pacekeeper.core.scheduler.facts.Replicas;
 import io.pacekeeper.core.scheduler.facts.Vacancies;
 import java.util.List;
 import java.util.stream.Stream;
@@ -42,25 +42,25 @@ final class AwaitedPrimaries {
 
   private static Stream<ResourceLocation> bans(SchedulingResult decided, int r) {
     DecisionIndex index = decided.decisionIndex();
-    Copies copies = Copies.of(index, decided.nodes()::isAvailable, r);
-    if (copies == null || !FailedStarts.isWanted(index, decided.reported(), r)) {
+    Replicas replicas = Replicas.of(index, decided.nodes()::isAvailable, r);
+    if (replicas == null || !FailedStarts.isWanted(index, decided.reported(), r)) {
       return Stream.empty();
     }
     List<Integer> awaited =
-        Vacancies.of(copies, index, decided.nodes()::isAvailable).awaited().stream()
+        Vacancies.of(replicas, index, decided.nodes()::isAvailable).awaited().stream()
             .map(last -> index.node(last.node()))
             .toList();
-    List<Copy> waiting =
-        Stream.concat(copies.allowed(), copies.forbidden().stream())
-            .filter(copy -> !awaited.isEmpty() && !copy.pinned())
+    List<Replica> waiting =
+        Stream.concat(replicas.allowed(), replicas.forbidden().stream())
+            .filter(replica -> !awaited.isEmpty() && !replica.pinned())
             .toList();
     return Stream.concat(
-        waiting.stream().map(copy -> Succession.ban(index, r, copy, Role.PROMOTED)),
+        waiting.stream().map(replica -> Succession.ban(index, r, replica, Role.PROMOTED)),
         waiting.stream()
-            .filter(copy -> !awaited.contains(copy.node()))
+            .filter(replica -> !awaited.contains(replica.node()))
             .flatMap(
-                copy ->
-                    copies.leaders().stream()
-                        .map(leader -> Succession.ban(index, leader, copy, Role.STARTED))));
+                replica ->
+                    replicas.leaders().stream()
+                        .map(leader -> Succession.ban(index, leader, replica, Role.STARTED))));
   }
 }

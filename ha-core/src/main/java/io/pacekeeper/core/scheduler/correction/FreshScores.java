@@ -1,8 +1,8 @@
 package io.pacekeeper.core.scheduler.correction;
 
-import io.pacekeeper.core.scheduler.facts.Copies;
-import io.pacekeeper.core.scheduler.facts.Copy;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.Replica;
+import io.pacekeeper.core.scheduler.facts.Replicas;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -29,10 +29,11 @@ final class FreshScores {
    * Returns when every replica will have had a health check since the primary's failure, or null if
    * there is nothing to wait for.
    */
-  static @Nullable Instant dueAt(Copy primary, Copies copies, DecisionIndex index, Instant now) {
+  static @Nullable Instant dueAt(
+      Replica primary, Replicas replicas, DecisionIndex index, Instant now) {
     Instant failed = primary.workedUntil();
     Duration wait =
-        copies.members().stream()
+        replicas.members().stream()
             .flatMap(r -> index.resources.get(r).monitors().stream())
             .filter(monitor -> monitor.isFor(/* promoted= */ false))
             .map(monitor -> monitor.interval())

@@ -6,9 +6,9 @@ import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
-import io.pacekeeper.core.scheduler.facts.Copies;
-import io.pacekeeper.core.scheduler.facts.Copy;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
+import io.pacekeeper.core.scheduler.facts.Replica;
+import io.pacekeeper.core.scheduler.facts.Replicas;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,11 +25,11 @@ import java.util.stream.Stream;
  *
  * @param lostToken the fencing token of the primary whose node is gone
  */
-record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
+record PastFailures(Replicas replicas, DecisionIndex index, long lostToken) {
 
-  boolean burden(Copy copy) {
-    NodeState node = index.nodes.get(copy.node());
-    return copy.released()
+  boolean burden(Replica replica) {
+    NodeState node = index.nodes.get(replica.node());
+    return replica.released()
         || leaders().anyMatch(id -> node.resource(id).retry() != null || isReleased(node, id));
   }
 
@@ -38,8 +38,8 @@ record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
    * resource that has failed to start there gets one more attempt, but only if that failure is
    * older than the promotion of the primary that is now gone.
    */
-  boolean areOver(Copy copy) {
-    return leaders().map(index.nodes.get(copy.node())::resource).allMatch(this::isOver);
+  boolean areOver(Replica replica) {
+    return leaders().map(index.nodes.get(replica.node())::resource).allMatch(this::isOver);
   }
 
   private boolean isOver(ResourceState state) {
@@ -48,7 +48,7 @@ record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
       return true;
     }
     return state.isAvoided()
-        || Copies.isRetrying(state)
+        || Replicas.isRetrying(state)
         || (state.phase() == Phase.STOPPED
             && failure.retry().due()
             && (failure.operation() == Operation.MONITOR || state.token() < lostToken));
@@ -57,8 +57,8 @@ record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
   /**
    * Returns a copy of {@code cib} without the failures that keep this replica from being promoted.
    */
-  Cib forgive(Copy copy, Cib cib) {
-    NodeState node = Objects.requireNonNull(cib.nodes().get(index.nodeName(copy.node())));
+  Cib forgive(Replica replica, Cib cib) {
+    NodeState node = Objects.requireNonNull(cib.nodes().get(index.nodeName(replica.node())));
     SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
     for (String id : leaders().toList()) {
       ResourceState state = node.resource(id);
@@ -67,7 +67,7 @@ record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
       }
       node = isReleased(node, id) ? node.withoutRelease(id) : node;
     }
-    for (int member : copies.members()) {
+    for (int member : replicas.members()) {
       node = node.withoutRelease(index.resources.get(member).id());
     }
     SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
@@ -80,6 +80,6 @@ record PastFailures(Copies copies, DecisionIndex index, long lostToken) {
   }
 
   private Stream<String> leaders() {
-    return copies.leaders().stream().map(r -> index.resources.get(r).id());
+    return replicas.leaders().stream().map(r -> index.resources.get(r).id());
   }
 }

@@ -3,12 +3,12 @@ package io.pacekeeper.core.scheduler.engine;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
-import io.pacekeeper.core.scheduler.facts.Copies;
-import io.pacekeeper.core.scheduler.facts.Copy;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
 import io.pacekeeper.core.scheduler.facts.Pins;
 import io.pacekeeper.core.scheduler.facts.Pins.Placement;
+import io.pacekeeper.core.scheduler.facts.Replica;
+import io.pacekeeper.core.scheduler.facts.Replicas;
 import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Place;
 import io.pacekeeper.core.scheduler.facts.Step;
@@ -124,8 +124,8 @@ public record SchedulingResult(
   }
 
   private List<Integer> nodesOfLastPrimaries(int r) {
-    Copies copies = Copies.of(decisionIndex, nodes::isAvailable, r);
-    return copies == null ? List.of() : copies.primaries().stream().map(Copy::node).toList();
+    Replicas replicas = Replicas.of(decisionIndex, nodes::isAvailable, r);
+    return replicas == null ? List.of() : replicas.primaries().stream().map(Replica::node).toList();
   }
 
   /** Returns whether a step stops or demotes a healthy instance where it could stay. */

@@ -26,8 +26,8 @@ public record Vacancies(
 
   private record Place(int node, boolean promoted, long token, boolean vacant) {}
 
-  public static Vacancies of(Copies copies, DecisionIndex index, IntPredicate available) {
-    int r = copies.members().get(0);
+  public static Vacancies of(Replicas replicas, DecisionIndex index, IntPredicate available) {
+    int r = replicas.members().get(0);
     String id = index.resources.get(r).id();
     List<Place> places = new ArrayList<>();
     for (int n = 0; n < index.nodes.size(); n++) {
@@ -50,7 +50,7 @@ public record Vacancies(
         places.add(new Place(n, /* promoted= */ false, last.token(), /* vacant= */ true));
         continue; // The last primary's node was removed from the cluster.
       }
-      boolean forbidden = copies.forbidden().stream().anyMatch(copy -> copy.node() == n);
+      boolean forbidden = replicas.forbidden().stream().anyMatch(replica -> replica.node() == n);
       if (places.stream().noneMatch(place -> place.node() == n)) {
         places.add(new Place(n, /* promoted= */ false, last.token(), !forbidden));
       }
@@ -58,7 +58,7 @@ public record Vacancies(
           && !hasPrimary
           && !forbidden
           && places.stream().noneMatch(place -> place.node() != n && isNewer(place, last))
-          && copies.allowed().noneMatch(copy -> copy.node() == n && hasAnswered(copy))) {
+          && replicas.allowed().noneMatch(replica -> replica.node() == n && hasAnswered(replica))) {
         awaited.add(last);
       }
     }
@@ -66,10 +66,10 @@ public record Vacancies(
         places.stream()
             .sorted(
                 Comparator.comparing(Place::promoted)
-                    .thenComparing(one -> !Copies.wasReplaced(index, r, one.node(), one.token()))
+                    .thenComparing(one -> !Replicas.wasReplaced(index, r, one.node(), one.token()))
                     .thenComparing(Place::token)
                     .reversed())
-            .limit(copies.max())
+            .limit(replicas.max())
             .toList();
     List<Integer> holders = newest.stream().filter(one -> !one.vacant()).map(Place::node).toList();
     long lostToken = newest.stream().filter(Place::vacant).mapToLong(Place::token).max().orElse(0);
@@ -94,11 +94,12 @@ public record Vacancies(
    *       for a failing primary then apply.
    * </ul>
    */
-  private static boolean hasAnswered(Copy copy) {
-    return copy.isStarted() || (copy.failsToStart() ? copy.token() > 0 : hasFailedAfresh(copy));
+  private static boolean hasAnswered(Replica replica) {
+    return replica.isStarted()
+        || (replica.failsToStart() ? replica.token() > 0 : hasFailedAfresh(replica));
   }
 
-  private static boolean hasFailedAfresh(Copy copy) {
-    return copy.token() == 0 && copy.hasFailedLately();
+  private static boolean hasFailedAfresh(Replica replica) {
+    return replica.token() == 0 && replica.hasFailedLately();
   }
 }

@@ -13,24 +13,24 @@ import org.junit.jupiter.api.Test;
 class RecoveryTest {
   private static final Duration ROUND = ofHours(1);
 
-  private final Recovery copy = new Recovery();
+  private final Recovery replica = new Recovery();
 
   private static Moment at(int minute) {
     return new Moment(ofMinutes(minute).toNanos(), Instant.EPOCH.plus(ofMinutes(minute)));
   }
 
   private void failAndRestart(boolean asPrimary, int minute) {
-    copy.failed(asPrimary, ROUND, at(minute));
-    copy.started(at(minute));
+    replica.failed(asPrimary, ROUND, at(minute));
+    replica.started(at(minute));
   }
 
   private void loseTheRoleAndRecover() {
     failAndRestart(/* asPrimary= */ true, 0);
-    copy.end(at(1));
+    replica.end(at(1));
   }
 
   private long stableAtMinute() {
-    return Duration.ofNanos(copy.endsAtNanos()).toMinutes();
+    return Duration.ofNanos(replica.endsAtNanos()).toMinutes();
   }
 
   @Test
@@ -63,8 +63,8 @@ class RecoveryTest {
   @Test
   void aRestartInPlaceIsNoLossOfTheRole() {
     failAndRestart(/* asPrimary= */ true, 0);
-    copy.promoted();
-    copy.end(at(1));
+    replica.promoted();
+    replica.end(at(1));
 
     failAndRestart(/* asPrimary= */ true, 30);
 
@@ -73,24 +73,24 @@ class RecoveryTest {
 
   @Test
   void theTurnOfAPrimaryEndsOnlyWhenItsRestartHasShownItsScore() {
-    copy.failed(/* asPrimary= */ true, ROUND, at(0));
-    copy.endTurn(/* afterRestart= */ true, ROUND, at(0));
-    assertThat(copy.isTried()).isFalse();
+    replica.failed(/* asPrimary= */ true, ROUND, at(0));
+    replica.endTurn(/* afterRestart= */ true, ROUND, at(0));
+    assertThat(replica.isTried()).isFalse();
 
-    copy.started(at(1));
+    replica.started(at(1));
 
-    assertThat(copy.isTried()).isTrue();
-    assertThat(copy.nextTurnAtNanos()).isEqualTo(ROUND.toNanos());
+    assertThat(replica.isTried()).isTrue();
+    assertThat(replica.nextTurnAtNanos()).isEqualTo(ROUND.toNanos());
   }
 
   @Test
-  void aCopyThatFailsBeforeItsPromotionHasHadItsTurnUntilItIsStable() {
+  void aReplicaThatFailsBeforeItsPromotionHasHadItsTurnUntilItIsStable() {
     failAndRestart(/* asPrimary= */ false, 0);
-    copy.missTurn(ROUND, at(0));
-    assertThat(copy.isTried()).isTrue();
+    replica.missTurn(ROUND, at(0));
+    assertThat(replica.isTried()).isTrue();
 
-    copy.end(at(1));
+    replica.end(at(1));
 
-    assertThat(copy.isTried()).isFalse();
+    assertThat(replica.isTried()).isFalse();
   }
 }

@@ -155,11 +155,11 @@ final class ColocationEffects {
   static boolean interleaves(Colocation colocation, WorkingClone primary) {
     return colocation.dependent() instanceof WorkingClone dependent
         && dependent.interleave()
-        && copiesPerNode(dependent) == copiesPerNode(primary);
+        && instancesPerNode(dependent) == instancesPerNode(primary);
   }
 
   /** The configured value counts here, even if an anonymous clone cannot have that many. */
-  private static int copiesPerNode(WorkingClone clone) {
+  private static int instancesPerNode(WorkingClone clone) {
     return Math.max(0, Words.integer(clone.meta("clone-node-max"), 1));
   }
 

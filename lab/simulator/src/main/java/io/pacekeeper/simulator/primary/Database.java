@@ -341,7 +341,7 @@ final class Database {
       return;
     }
     if (nodes.stream().anyMatch(node -> !holders.contains(node) && entries(node) > known)) {
-      violate(Property.BEST_COPY);
+      violate(Property.BEST_REPLICA);
     }
     if (known < entries(from)
         && now() - failedAt.getOrDefault(to, Double.NEGATIVE_INFINITY) < STABLE_SECONDS

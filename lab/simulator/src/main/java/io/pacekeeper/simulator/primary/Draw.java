@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * @param ending what happens after the fault has ended
  */
 record Draw(
-    int copies,
+    int replicas,
     Check check,
     int seconds,
     Link link,
@@ -136,7 +136,7 @@ record Draw(
 
   static Draw of(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
-    int copies = any(random, 2, 3, 3, 4);
+    int replicas = any(random, 2, 3, 3, 4);
     int start = any(random, 0, 1, 1, 15, 15, 40);
     Check check =
         any(
@@ -172,7 +172,9 @@ record Draw(
     Scores scores = any(random, Scores.values());
     boolean infinity = any(random, true, true, false);
     List<Integer> starts =
-        IntStream.range(0, copies).mapToObj(node -> start + any(random, 0, 0, start / 2)).toList();
+        IntStream.range(0, replicas)
+            .mapToObj(node -> start + any(random, 0, 0, start / 2))
+            .toList();
     String victim = address ? any(random, "db", "db", "address") : "db";
     Shape shape =
         any(
@@ -187,13 +189,13 @@ record Draw(
             Shape.TWO_PRIMARIES,
             Shape.PINNED,
             Shape.CONFINED);
-    if (shape == Shape.TWO_PRIMARIES && (copies == 2 || address)) {
+    if (shape == Shape.TWO_PRIMARIES && (replicas == 2 || address)) {
       shape = Shape.PLAIN;
     }
     if (shape == Shape.GROUP && victim.equals("db")) {
       victim = any(random, "db", "index");
     }
-    int spares = copies - (shape == Shape.TWO_PRIMARIES ? 2 : 1);
+    int spares = replicas - (shape == Shape.TWO_PRIMARIES ? 2 : 1);
     if (scope == Scope.PRIMARY_AND_A_REPLICA && spares < 2) {
       scope = Scope.PRIMARY;
     }
@@ -206,7 +208,7 @@ record Draw(
       loss = Loss.NONE;
     }
     return new Draw(
-        copies,
+        replicas,
         check,
         seconds,
         link,

@@ -48,7 +48,7 @@ final class Incident {
 
   /** Runs a scenario, and returns the properties that the cluster has violated. */
   static Set<Property> play(Draw draw, Consumer<String> trace) {
-    try (TestCluster cluster = TestCluster.inMemory(draw.copies())) {
+    try (TestCluster cluster = TestCluster.inMemory(draw.replicas())) {
       Incident incident = new Incident(draw, cluster, trace);
       incident.play();
       new Aftermath(incident, cluster, incident.database).play();
@@ -92,7 +92,7 @@ final class Incident {
         // than the restarting primary, and rightly replace it.
         boolean overtaken = draw.primaries() == 2 && draw.writes();
         for (int hour = 0; hour < 2 && !overtaken; hour++) {
-          require(Property.FEW_CHANGES, changesIn(hour) <= 2L * draw.copies() + 1);
+          require(Property.FEW_CHANGES, changesIn(hour) <= 2L * draw.replicas() + 1);
         }
       }
     }

@@ -108,7 +108,7 @@ final class PartAgent implements ResourceAgent {
   }
 
   private long period(double time) {
-    double offset = number / (double) draw.copies();
+    double offset = number / (double) draw.replicas();
     return (long) Math.floor((time - database.sickSince()) / draw.seconds() + offset);
   }
 

@@ -29,7 +29,7 @@ enum Property {
    * Only the replica with the most entries is promoted, unless a node is lost or an administrator
    * chooses the primary.
    */
-  BEST_COPY,
+  BEST_REPLICA,
 
   /**
    * A replica with fewer entries than the primary is promoted only if that replica has had no

@@ -74,7 +74,7 @@ final class Agent implements ResourceAgent {
     if (!node.equals(accounts.placeOf(service))) {
       accounts.pay(Family.FAILOVERS, service);
     }
-    if (stage.cluster().nodes().stream().anyMatch(this::hasBetterCopy)) {
+    if (stage.cluster().nodes().stream().anyMatch(this::hasBetterReplica)) {
       accounts.pay(Family.BEHIND, service);
     }
     takeOver();
@@ -84,7 +84,7 @@ final class Agent implements ResourceAgent {
     }
   }
 
-  private boolean hasBetterCopy(String other) {
+  private boolean hasBetterReplica(String other) {
     return stage.entriesOn(other) > stage.entriesOn(node)
         && faults.isUsable(other)
         && (!isSickOn(other) || isSickOn(node));

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances of a promotable service or group, sorted into primaries and replicas.
+ * The replicas of a promotable service or group, sorted into the primaries and the others.
  *
  * <p>See {@code docs/design/failures.md#limiting-the-damage-of-a-shared-fault}.
  *
@@ -36,17 +36,17 @@ import org.jspecify.annotations.Nullable;
  * @param forbidden the instances that a location constraint bans from being promoted
  * @param lacksANode whether a node of the cluster is offline, leaving or in standby
  */
-public record Copies(
+public record Replicas(
     List<Integer> members,
     List<Integer> leaders,
     int max,
-    List<Copy> primaries,
-    List<Copy> others,
-    List<Copy> forbidden,
+    List<Replica> primaries,
+    List<Replica> others,
+    List<Replica> forbidden,
     boolean lacksANode) {
 
   /** Returns the copies of a resource, or null if it is not the first member of such a service. */
-  public static @Nullable Copies of(DecisionIndex decisionIndex, IntPredicate available, int r) {
+  public static @Nullable Replicas of(DecisionIndex decisionIndex, IntPredicate available, int r) {
     ClonePolicy cloning = decisionIndex.resources.get(r).cloning();
     PromotionPolicy promotion = cloning == null ? null : cloning.promotion();
     if (promotion == null || decisionIndex.isOrphan(r)) {
@@ -60,31 +60,31 @@ public record Copies(
       return null;
     }
     Reader reader = new Reader(decisionIndex, members);
-    List<Copy> all = new ArrayList<>();
+    List<Replica> all = new ArrayList<>();
     for (int n = 0; n < decisionIndex.nodes.size(); n++) {
       all.add(reader.copy(n));
     }
-    List<Copy> primaries =
+    List<Replica> primaries =
         all.stream()
-            .filter(copy -> copy.isPromoted() || copy.token() > 0)
+            .filter(replica -> replica.isPromoted() || replica.token() > 0)
             .sorted(
-                Comparator.comparing(Copy::isPromoted)
+                Comparator.comparing(Replica::isPromoted)
                     .thenComparing(
-                        copy -> !wasReplaced(decisionIndex, r, copy.node(), copy.token()))
-                    .thenComparing(Copy::token)
+                        replica -> !wasReplaced(decisionIndex, r, replica.node(), replica.token()))
+                    .thenComparing(Replica::token)
                     .reversed())
             .limit(promotion.max())
             .toList();
     BitSet forbidden = reader.nodesWith(score -> score <= -Score.INFINITY);
-    boolean lacksANode = all.removeIf(copy -> !available.test(copy.node()));
-    List<Copy> banned = all.stream().filter(copy -> forbidden.get(copy.node())).toList();
+    boolean lacksANode = all.removeIf(replica -> !available.test(replica.node()));
+    List<Replica> banned = all.stream().filter(replica -> forbidden.get(replica.node())).toList();
     all.removeAll(banned);
-    return new Copies(
+    return new Replicas(
         members,
         reader.leaders,
         promotion.max(),
         all.stream().filter(primaries::contains).toList(),
-        all.stream().filter(copy -> !primaries.contains(copy)).toList(),
+        all.stream().filter(replica -> !primaries.contains(replica)).toList(),
         banned,
         lacksANode);
   }
@@ -102,44 +102,48 @@ public record Copies(
   }
 
   /** Returns the instances that no location constraint bans from being promoted. */
-  public Stream<Copy> allowed() {
+  public Stream<Replica> allowed() {
     return Stream.concat(primaries.stream(), others.stream());
   }
 
   /** Returns the highest score of some other copies, including those that are down for failures. */
-  public OptionalLong bestScore(List<Copy> copies) {
-    return copies.stream()
-        .filter(copy -> copy.hasScore() && (copy.isActive() || copy.banned()))
+  public OptionalLong bestScore(List<Replica> replicas) {
+    return replicas.stream()
+        .filter(replica -> replica.hasScore() && (replica.isActive() || replica.banned()))
         .mapToLong(this::rank)
         .max();
   }
 
   /** A former primary that is down has at least the data that its successor copied from it. */
-  public long rank(Copy copy) {
-    long copied = primaries.stream().mapToLong(Copy::replicaScore).max().orElse(0);
-    return copy.token() > 0 && !copy.isStarted() ? Math.max(copy.score(), copied) : copy.score();
+  public long rank(Replica replica) {
+    long copied = primaries.stream().mapToLong(Replica::replicaScore).max().orElse(0);
+    return replica.token() > 0 && !replica.isStarted()
+        ? Math.max(replica.score(), copied)
+        : replica.score();
   }
 
   /**
    * Returns the location constraints that ban a {@link #forbidden} instance from being promoted.
    */
-  public List<LocationConstraint> bansOf(Copy copy, DecisionIndex decisionIndex) {
-    return locations(copy, decisionIndex, score -> score <= -Score.INFINITY).toList();
+  public List<LocationConstraint> bansOf(Replica replica, DecisionIndex decisionIndex) {
+    return locations(replica, decisionIndex, score -> score <= -Score.INFINITY).toList();
   }
 
   /**
    * Returns how strongly the location constraints prefer an instance's node: the sum of their
    * scores for the primary and for the resources that the primary needs.
    */
-  public long preferenceFor(Copy copy, DecisionIndex decisionIndex) {
-    return locations(copy, decisionIndex, score -> true).mapToLong(LocationConstraint::score).sum();
+  public long preferenceFor(Replica replica, DecisionIndex decisionIndex) {
+    return locations(replica, decisionIndex, score -> true)
+        .mapToLong(LocationConstraint::score)
+        .sum();
   }
 
   private Stream<LocationConstraint> locations(
-      Copy copy, DecisionIndex decisionIndex, IntPredicate score) {
+      Replica replica, DecisionIndex decisionIndex, IntPredicate score) {
     return new Reader(decisionIndex, members)
         .locations(score)
-        .filter(location -> decisionIndex.matching(location).get(copy.node()));
+        .filter(location -> decisionIndex.matching(location).get(replica.node()));
   }
 
   /**
@@ -184,12 +188,12 @@ public record Copies(
           .filter(location -> location.role() != Role.UNPROMOTED && score.test(location.score()));
     }
 
-    Copy copy(int n) {
+    Replica copy(int n) {
       List<Integer> needs =
           Stream.concat(clones.stream(), leaders.stream())
               .filter(r -> !members.contains(r))
               .toList();
-      return new Copy(
+      return new Replica(
           n,
           members.stream().map(r -> state(r, n)).toList(),
           clones.stream().anyMatch(r -> state(r, n).promotion().recovering() || isBanned(r, n)),

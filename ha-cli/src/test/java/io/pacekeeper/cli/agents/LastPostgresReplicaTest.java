@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The recipe with pgsql, when only one host has the newest rows. */
 @Tag("thorough")
-class LastPostgresCopyTest {
+class LastPostgresReplicaTest {
   private static final String SQL = "runuser -u postgres -- timeout 10 psql -Atc ";
 
   @TempDir Path folder;

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instance of a promotable service or group on one node: a primary or a replica. The instance
- * may be stopped. Below, a needed resource is one that must run on the same node, such as the
- * primary's IP address.
+ * A replica of a promotable service or group: its instance on one node, which may be the primary.
+ * The instance may be stopped. Below, a needed resource is one that must run on the same node, such
+ * as the primary's IP address.
  *
  * @param states the state of each member of the group, or of the single service
  * @param recovering whether the instance or a needed clone has failed recently
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param released whether the node has asked for another replica to take over as the primary
  * @param pinned whether a constraint or a command demands the primary on this node
  */
-public record Copy(
+public record Replica(
     int node,
     List<ResourceState> states,
     boolean recovering,
@@ -139,7 +139,7 @@ public record Copy(
    * Returns whether {@code other} is known to have all the data of this primary. The scores can be
    * compared only after this primary has restarted as a replica.
    */
-  public boolean isMatchedBy(Copy other) {
+  public boolean isMatchedBy(Replica other) {
     boolean unscored = !isScored() && !other.isScored() && replicaScore() == 0;
     return !needsReturn && (unscored || (isStarted() && !isPromoted() && score() <= other.score()));
   }
