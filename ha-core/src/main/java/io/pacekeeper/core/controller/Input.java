@@ -54,8 +54,8 @@ public sealed interface Input {
    */
   record NotAdmitted(String reason) implements FromLayer {}
 
-  /** The store has a new primary. Answered once by {@link Effect.RightHeld}. */
-  record RightAsked(long question) implements FromLayer {}
+  /** The store has a new primary. Answered once by {@link Effect.LeaseHeld}. */
+  record LeaseAsked(long question) implements FromLayer {}
 
   /**
    * The answer to {@link Effect.Read}: all existing documents of the interest, read in one session

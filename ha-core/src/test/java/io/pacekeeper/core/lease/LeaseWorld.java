@@ -354,7 +354,7 @@ final class LeaseWorld implements LeaseExplorer.World<LeaseWorld> {
     int length = rules.length;
     LeaseDocument document = rules.document(digits.digit(rules.kind(held.document()), 2));
     int version = version(digits, base, held.version());
-    int right = digits.digit((int) Math.max(0, held.untilNanos() - now), length + 1);
+    int validity = digits.digit((int) Math.max(0, held.untilNanos() - now), length + 1);
     Long sent = held.sentNanos();
     int age = digits.digit(sent == null ? 0 : 1 + (int) Math.min(length, now - sent), length + 2);
     boolean unsure = digits.flag(held.unsure());
@@ -364,7 +364,7 @@ final class LeaseWorld implements LeaseExplorer.World<LeaseWorld> {
     stray = pending(digits, base, stray);
     reading = reading(digits, base, reading);
     if (digits.isReading()) {
-      held = new HeldLease(document, version, right, age == 0 ? null : 1L - age, unsure, lost);
+      held = new HeldLease(document, version, validity, age == 0 ? null : 1L - age, unsure, lost);
     }
   }
 

@@ -76,11 +76,11 @@ class PromiseExplorationTest {
   }
 
   @Test
-  void promisesKeepTheRightUntilTheLimit() {
+  void promisesKeepTheLeaseValidUntilTheLimit() {
     PromiseWorld world = PromiseWorld.renewed(FINER_TIME, PromiseFlaw.NONE);
     for (int tick = 1; tick <= FINER_TIME.limit(); tick++) {
       world = after(after(world, ROUND), "tick");
-      assertThat(world.hasRight()).as("tick %s", tick).isEqualTo(tick < FINER_TIME.limit());
+      assertThat(world.hasValidLease()).as("tick %s", tick).isEqualTo(tick < FINER_TIME.limit());
     }
   }
 

@@ -26,11 +26,11 @@ enum PromiseFlaw {
   REVIVES(Harm.OVERLAP),
   /** The same, though the witness refuses until its revocation ends without a clear answer. */
   REVIVES_AFTER_AN_UNCERTAIN_REVOCATION(Harm.OVERLAP),
-  ASKS_WITHOUT_A_RIGHT(Harm.DELAYED_FAILOVER),
+  ASKS_WITHOUT_A_LEASE(Harm.DELAYED_FAILOVER),
   GOES_ON_AFTER_THE_STORE_SAID_NO(Harm.IGNORED_END),
 
   // P5: the witness
-  WITNESS_ANSWERS_WITHOUT_A_RIGHT(Harm.OVERLAP),
+  WITNESS_ANSWERS_WITHOUT_A_LEASE(Harm.OVERLAP),
   REPLAYED_REQUEST_IS_NOTED(Harm.DELAYED_FAILOVER),
 
   // P6: the messages

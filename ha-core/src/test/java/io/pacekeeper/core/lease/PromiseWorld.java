@@ -15,7 +15,7 @@ import io.pacekeeper.core.document.Witnesses;
 import io.pacekeeper.core.lease.PromiseFlaw.Harm;
 import io.pacekeeper.core.promise.GivenPromises;
 import io.pacekeeper.core.promise.PeerMessage;
-import io.pacekeeper.core.promise.PromisedRight;
+import io.pacekeeper.core.promise.PromisedLease;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ import java.util.function.Consumer;
 
 /**
  * One moment of a lease, its holder, the peers A and B, and any number of strangers, under the
- * rules of docs/design/peers.md. {@link PromisedRight}, {@link GivenPromises}, {@link HeldLease}
+ * rules of docs/design/peers.md. {@link PromisedLease}, {@link GivenPromises}, {@link HeldLease}
  * and {@link LeaseObservation} decide each step. They are built anew from the world's numbers, and
  * a flaw uses them wrongly.
  *
@@ -169,7 +169,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   private boolean refusing;
 
   /** The ticks for which the holder may still be active. */
-  private int right;
+  private int validity;
 
   private int companionKillsIn;
 
@@ -211,22 +211,22 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
     return world;
   }
 
-  boolean hasRight() {
-    return right > 0;
+  boolean hasValidLease() {
+    return validity > 0;
   }
 
   Harm harm() {
     boolean silent = versionAge >= scope.shortWait();
-    if (hasRight() && state == State.REVOKED) {
+    if (hasValidLease() && state == State.REVOKED) {
       return Harm.OVERLAP;
     }
     boolean mayStart = has(PromiseFlaw.STARTS_ON_PROMISES) || renewedAge < scope.length();
-    if (hasRight() && mayStart && silent) {
+    if (hasValidLease() && mayStart && silent) {
       return Harm.FORBIDDEN_START;
     }
     boolean fenced =
         has(PromiseFlaw.DEVICE_IS_CALLED_FOR_SILENCE) ? silent : state == State.REVOKED;
-    if (hasRight() && (fenced || companionKillsIn == 0)) {
+    if (hasValidLease() && (fenced || companionKillsIn == 0)) {
       return Harm.KILLED;
     }
     if (peers.stream().anyMatch(peer -> peer.needless > 1)) {
@@ -267,7 +267,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   }
 
   private void tick() {
-    right = Math.max(0, right - 1);
+    validity = Math.max(0, validity - 1);
     companionKillsIn = Math.max(0, companionKillsIn - 1);
     nextGain = Math.max(0, nextGain - 1);
     renewedAge = Math.min(scope.limit(), renewedAge + 1);
@@ -326,8 +326,8 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   }
 
   /** Returns what the holder knows of its lists and of the round under way. */
-  private PromisedRight promised() {
-    PromisedRight promised = new PromisedRight(ticks(scope.length()));
+  private PromisedLease promised() {
+    PromisedLease promised = new PromisedLease(ticks(scope.length()));
     int awaited = 0;
     for (Peer peer : peers) {
       awaited |= peer.answer == Answer.NOT_AWAITED ? 0 : peer.bit;
@@ -382,8 +382,8 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   }
 
   private void extend(int ticks, boolean tellsCompanion) {
-    if (ticks > right) {
-      right = ticks;
+    if (ticks > validity) {
+      validity = ticks;
       companionKillsIn = tellsCompanion ? ticks : companionKillsIn;
       extendedThoughLost = lost;
       peers.forEach(peer -> peer.needless = 0);
@@ -395,7 +395,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   }
 
   private boolean mayAsk() {
-    return goesOn() && (hasRight() || has(PromiseFlaw.ASKS_WITHOUT_A_RIGHT));
+    return goesOn() && (hasValidLease() || has(PromiseFlaw.ASKS_WITHOUT_A_LEASE));
   }
 
   private boolean isAsking() {
@@ -403,7 +403,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   }
 
   private void ask() {
-    PromisedRight promised = promised();
+    PromisedLease promised = promised();
     promised.ask(ROUND + 1, 0);
     if (promised.round() == ROUND) {
       return;
@@ -420,7 +420,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
     int at = peers.indexOf(peer);
     boolean asked = peer.answer == Answer.ASKED;
     boolean answered = peer.answer == Answer.UNDER_WAY;
-    boolean willing = !refusing && (!peer.gone || has(PromiseFlaw.WITNESS_ANSWERS_WITHOUT_A_RIGHT));
+    boolean willing = !refusing && (!peer.gone || has(PromiseFlaw.WITNESS_ANSWERS_WITHOUT_A_LEASE));
     steps.when(
         willing && (asked || answered), peer.name + " promises", w -> w.promise(w.peers.get(at)));
     steps.when(answered, "the holder hears " + peer.name, w -> w.hear(peer.name, ROUND));
@@ -454,7 +454,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
     long noted = Objects.requireNonNull(given.lastTo(HOLDER));
     // Those who count from the end of its lease do not learn of a later promise.
     peer.quiet = peer.gone ? peer.quiet : inTicks(-noted);
-    peer.needless += noted == 0 && !hasRight() ? 1 : 0;
+    peer.needless += noted == 0 && !hasValidLease() ? 1 : 0;
   }
 
   private static PeerMessage request(String to, long round) {
@@ -462,7 +462,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
   }
 
   private void hear(String from, long round) {
-    PromisedRight promised = promised();
+    PromisedLease promised = promised();
     int before = promised.missing().size();
     promised.count(request(from, round).answer());
     if (promised.missing().size() < before && has(PromiseFlaw.MAJORITY_IS_ENOUGH)) {
@@ -474,7 +474,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
     }
     boolean revives =
         has(PromiseFlaw.REVIVES) || has(PromiseFlaw.REVIVES_AFTER_AN_UNCERTAIN_REVOCATION);
-    if (goesOn() && (hasRight() || revives)) {
+    if (goesOn() && (hasValidLease() || revives)) {
       extend(inTicks(promised.orLater(0)), !has(PromiseFlaw.COMPANION_IS_NOT_TOLD));
     }
     roundAge = isAsking() ? roundAge : 0;
@@ -578,7 +578,7 @@ final class PromiseWorld implements LeaseExplorer.World<PromiseWorld> {
     nextGain = digits.digit(nextGain, scope.length() + 1);
     revoking = digits.flag(revoking);
     refusing = digits.flag(refusing);
-    right = digits.digit(right, scope.length() + 1);
+    validity = digits.digit(validity, scope.length() + 1);
     companionKillsIn = digits.digit(companionKillsIn, scope.length() + 1);
     renewedAge = digits.digit(renewedAge, scope.limit() + 1);
     settled = digits.digit(settled, EMPTY + 1);

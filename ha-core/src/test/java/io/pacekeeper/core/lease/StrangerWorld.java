@@ -53,10 +53,10 @@ final class StrangerWorld implements LeaseExplorer.World<StrangerWorld> {
   private static final Stored STORED = stored(LEASE);
 
   private final FalseProof flaw;
-  private int right = LENGTH;
+  private int validity = LENGTH;
   private int versionAge;
   private boolean rebooted;
-  private int witnessRight = LENGTH;
+  private int witnessValidity = LENGTH;
   private boolean revokingWitness;
   private boolean witnessIsOver;
   private int notedAge;
@@ -81,7 +81,7 @@ final class StrangerWorld implements LeaseExplorer.World<StrangerWorld> {
 
   @Override
   public boolean isBroken() {
-    return right > 0 && mayRevoke();
+    return validity > 0 && mayRevoke();
   }
 
   @Override
@@ -98,8 +98,8 @@ final class StrangerWorld implements LeaseExplorer.World<StrangerWorld> {
     if (!rebooted) {
       step.accept("the holder renews", StrangerWorld::renew);
     }
-    if (right > 0 && witnessRight > 0) {
-      step.accept("a round", w -> w.right = Math.min(LENGTH, LIMIT - versionAge));
+    if (validity > 0 && witnessValidity > 0) {
+      step.accept("a round", w -> w.validity = Math.min(LENGTH, LIMIT - versionAge));
     }
     if (!witnessIsOver) {
       ofTheWitness(step);
@@ -120,14 +120,14 @@ final class StrangerWorld implements LeaseExplorer.World<StrangerWorld> {
     step.accept(
         "the witness renews",
         w -> {
-          w.witnessRight = LENGTH;
+          w.witnessValidity = LENGTH;
           w.revokingWitness &= flaw == FalseProof.WITNESS_REVOKED_WITHOUT_COMPARING;
         });
     step.accept(
         "the stop of the witness is confirmed",
         w -> {
           w.witnessIsOver = true;
-          w.witnessRight = flaw == FalseProof.STOP_THAT_HAS_ONLY_BEGUN ? witnessRight : 0;
+          w.witnessValidity = flaw == FalseProof.STOP_THAT_HAS_ONLY_BEGUN ? witnessValidity : 0;
         });
     if (hasWitnessLapsed() || flaw == FalseProof.WITNESS_REVOKED_TOO_EARLY) {
       step.accept("the stranger revokes the witness", w -> w.revokingWitness = true);
@@ -138,13 +138,13 @@ final class StrangerWorld implements LeaseExplorer.World<StrangerWorld> {
   }
 
   private boolean hasWitnessLapsed() {
-    return LeaseObservation.of(null, stored(WITNESS), Duration.ZERO, ago(LENGTH - witnessRight))
+    return LeaseObservation.of(null, stored(WITNESS), Duration.ZERO, ago(LENGTH - witnessValidity))
         .hasLapsed(0);
   }
 
   private void tick() {
-    right = Math.max(0, right - 1);
-    witnessRight = Math.max(0, witnessRight - 1);
+    validity = Math.max(0, validity - 1);
+    witnessValidity = Math.max(0, witnessValidity - 1);
     versionAge = Math.min(LIMIT, versionAge + 1);
     seenAge = Math.min(longestWait, seenAge + 1);
     proofAge = proofAge < 0 ? proofAge : Math.min(LENGTH, proofAge + 1);
@@ -152,11 +152,11 @@ final class StrangerWorld implements LeaseExplorer.World<StrangerWorld> {
 
   private void reboot() {
     rebooted = true;
-    right = 0;
+    validity = 0;
   }
 
   private void renew() {
-    right = LENGTH;
+    validity = LENGTH;
     versionAge = 0;
     noteIsCurrent &= flaw == FalseProof.AGE_OF_AN_EARLIER_VERSION;
     start(Machine.UNKNOWN);
@@ -216,10 +216,10 @@ final class StrangerWorld implements LeaseExplorer.World<StrangerWorld> {
   }
 
   private void exchange(Digits digits) {
-    right = digits.digit(right, LENGTH + 1);
+    validity = digits.digit(validity, LENGTH + 1);
     versionAge = digits.digit(versionAge, LIMIT + 1);
     rebooted = digits.flag(rebooted);
-    witnessRight = digits.digit(witnessRight, LENGTH + 1);
+    witnessValidity = digits.digit(witnessValidity, LENGTH + 1);
     revokingWitness = digits.flag(revokingWitness);
     witnessIsOver = digits.flag(witnessIsOver);
     notedAge = digits.digit(notedAge, LIMIT + 1);

@@ -41,7 +41,7 @@ final class Losses {
   private final RequestQueue queue;
   private final Consumer<Input.FromLayer> mailbox;
 
-  private volatile Effect.RightHeld answer = new Effect.RightHeld(0, null);
+  private volatile Effect.LeaseHeld answer = new Effect.LeaseHeld(0, null);
   private volatile @Nullable String delay;
   private volatile boolean closed;
   private final AtomicLong checks = new AtomicLong();
@@ -71,7 +71,7 @@ final class Losses {
   }
 
   /** Any thread may call it. */
-  void take(Effect.RightHeld held) {
+  void take(Effect.LeaseHeld held) {
     answer = held;
     queue.wake();
   }
@@ -119,7 +119,7 @@ final class Losses {
 
   private @Nullable String holder() throws SQLException {
     long asked = System.nanoTime();
-    mailbox.accept(new Input.RightAsked(checks.incrementAndGet()));
+    mailbox.accept(new Input.LeaseAsked(checks.incrementAndGet()));
     while (answer.question() != checks.get()) {
       if (since(asked).compareTo(options.timeout()) > 0) {
         return null;

@@ -246,10 +246,10 @@ public final class Controller {
       disconnected(now);
     } else if (input instanceof Input.NotAdmitted refusal) {
       joining.readFailed(refusal.reason());
-    } else if (input instanceof Input.RightAsked asked) {
+    } else if (input instanceof Input.LeaseAsked asked) {
       out.add(
-          new Effect.RightHeld(
-              asked.question(), lifecycle.keepsRight(now) ? lifecycle.incarnation() : null));
+          new Effect.LeaseHeld(
+              asked.question(), lifecycle.keepsValidLease(now) ? lifecycle.incarnation() : null));
     } else if (input instanceof Input.ReadDone done) {
       readDone(done, now);
     } else if (input instanceof Input.ReadFailed failed) {

@@ -48,7 +48,7 @@ public final class MemoryCluster {
    */
   private static final Set<Class<? extends Effect>> IGNORED =
       Set.of(
-          Effect.RightHeld.class,
+          Effect.LeaseHeld.class,
           Effect.InterruptOperation.class,
           Effect.GiveUpMonitor.class,
           Effect.AskBegun.class,

@@ -66,7 +66,7 @@ public final class StoreFailoverCheck {
    *
    * @param lastKept the last commit of the old primary that the new one has
    * @param lastSeen the last commit that any answer has shown to this JVM before
-   * @param holder the {@link Effect.RightHeld answer} of its controller since then
+   * @param holder the {@link Effect.LeaseHeld answer} of its controller since then
    */
   public StoreFailoverCheck(String node, long lastKept, long lastSeen, @Nullable String holder) {
     this.node = node;
@@ -99,8 +99,9 @@ public final class StoreFailoverCheck {
         return new Mark(stored.key().node() + " has lost its lease");
       } else if (lease.state() == State.HELD && !written) {
         silent.put(stored.key().node(), stored);
-        Duration right = lease.witnesses().isEmpty() ? lease.length() : lease.witnesses().limit();
-        longest = Ordering.natural().max(longest, right);
+        Duration validity =
+            lease.witnesses().isEmpty() ? lease.length() : lease.witnesses().limit();
+        longest = Ordering.natural().max(longest, validity);
       }
     }
     Stored own = silent.get(node);

@@ -23,7 +23,7 @@ import io.pacekeeper.core.promise.OutageLimits;
 import io.pacekeeper.core.promise.PeerKnowledge;
 import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.promise.Peers;
-import io.pacekeeper.core.promise.PromisedRight;
+import io.pacekeeper.core.promise.PromisedLease;
 import io.pacekeeper.core.promise.WitnessChoice;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,7 +114,7 @@ public final class PromiseKeeper {
 
   /** Without a right a node neither asks, counts nor answers: rules P4 and P5. */
   private boolean mayTalk(Moment now) {
-    return lifecycle.keepsRight(now);
+    return lifecycle.keepsValidLease(now);
   }
 
   /** Returns the list for the renewal that is about to be sent. */
@@ -215,11 +215,11 @@ public final class PromiseKeeper {
   }
 
   private void ask(Moment now) {
-    PromisedRight right = lifecycle.promised();
+    PromisedLease promisedLease = lifecycle.promised();
     choose();
-    right.ask(++lastRound, now.nanos());
+    promisedLease.ask(++lastRound, now.nanos());
     askTheMissing(now);
-    Set<String> asked = new TreeSet<>(right.missing());
+    Set<String> asked = new TreeSet<>(promisedLease.missing());
     for (String contact : choice.contacts()) {
       if (asked.add(contact)) {
         send(PeerMessage.Kind.PROBE, contact, lastRound);
@@ -231,8 +231,8 @@ public final class PromiseKeeper {
   private void askTheMissing(Moment now) {
     PeerMessage.Kind kind =
         isWithoutStore(now) ? PeerMessage.Kind.ASK_WITHOUT_STORE : PeerMessage.Kind.ASK;
-    PromisedRight right = lifecycle.promised();
-    right.missing().forEach(witness -> send(kind, witness, right.round()));
+    PromisedLease promisedLease = lifecycle.promised();
+    promisedLease.missing().forEach(witness -> send(kind, witness, promisedLease.round()));
   }
 
   private boolean isWithoutStore(Moment now) {
@@ -245,12 +245,12 @@ public final class PromiseKeeper {
   }
 
   private void announce(Moment now) {
-    PromisedRight right = lifecycle.promised();
+    PromisedLease promisedLease = lifecycle.promised();
     boolean promised = lifecycle.hasPromises(now);
-    Set<String> witnesses = promised ? peers.nodes(right.witnesses()) : Set.of();
+    Set<String> witnesses = promised ? peers.nodes(promisedLease.witnesses()) : Set.of();
     Long stopsAt =
         promised && !lifecycle.leaseAllowsStarts(now)
-            ? right.limitNanos() - lifecycle.budgetNanos()
+            ? promisedLease.limitNanos() - lifecycle.budgetNanos()
             : null;
     if (stopsAt != null
         && !witnesses.isEmpty()
@@ -276,13 +276,13 @@ public final class PromiseKeeper {
    * port.
    */
   String whyNotKept(Moment now) {
-    PromisedRight right = lifecycle.promised();
-    if (right.witnesses().isEmpty()) {
+    PromisedLease promisedLease = lifecycle.promised();
+    if (promisedLease.witnesses().isEmpty()) {
       return profile.peer() == null ? "" : ", and it has no witnesses";
-    } else if (now.nanos() + lifecycle.budgetNanos() - right.limitNanos() >= 0) {
+    } else if (now.nanos() + lifecycle.budgetNanos() - promisedLease.limitNanos() >= 0) {
       return ", and its outage limit is reached";
     }
-    Set<String> silent = new TreeSet<>(peers.nodes(right.missing()));
+    Set<String> silent = new TreeSet<>(peers.nodes(promisedLease.missing()));
     return silent.isEmpty() ? "" : ", and it gets no promise from " + String.join(", ", silent);
   }
 

@@ -111,7 +111,7 @@ public final class ServiceDirectory {
     changed = false;
     boolean followed = reads.hasRead();
     // A renewal says nothing about documents that have not been read since a gap.
-    Long until = followed || ridesOut(now) ? rightEnds() : told.untilNanos();
+    Long until = followed || ridesOut(now) ? leaseValidUntil() : told.untilNanos();
     if (news != null || followed != told.followed() || !Objects.equals(until, told.untilNanos())) {
       Effect.Located known = news == null ? told : news;
       told =
@@ -128,7 +128,7 @@ public final class ServiceDirectory {
   }
 
   /** Returns when this node begins to stop its services, or null if it holds no lease. */
-  private @Nullable Long rightEnds() {
+  private @Nullable Long leaseValidUntil() {
     return lifecycle.takesPart() && lifecycle.lease() != null ? lifecycle.stopAtNanos() : null;
   }
 

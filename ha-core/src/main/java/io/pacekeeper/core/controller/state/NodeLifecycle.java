@@ -6,7 +6,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.lease.HeldLease;
 import io.pacekeeper.core.node.Documents;
-import io.pacekeeper.core.promise.PromisedRight;
+import io.pacekeeper.core.promise.PromisedLease;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -76,7 +76,7 @@ public final class NodeLifecycle {
   private Phase phase = Phase.JOINING;
   private String incarnation;
   private @Nullable HeldLease lease;
-  private PromisedRight promised;
+  private PromisedLease promised;
   private long joinedNanos;
   private boolean releasing;
   private long upSince;
@@ -97,7 +97,7 @@ public final class NodeLifecycle {
     this.reads = reads;
     this.onIllegalTransition = onIllegalTransition;
     this.incarnation = self.process;
-    this.promised = new PromisedRight(options.lease().length());
+    this.promised = new PromisedLease(options.lease().length());
   }
 
   /** Returns whether an incarnation was of this JVM, is over, and has nothing active any more. */
@@ -153,11 +153,11 @@ public final class NodeLifecycle {
   public void beginIncarnation() {
     lived.add(incarnation);
     incarnation = options.incarnations().get();
-    promised = new PromisedRight(options.lease().length());
+    promised = new PromisedLease(options.lease().length());
   }
 
   /** Returns what peers have promised this incarnation. */
-  public PromisedRight promised() {
+  public PromisedLease promised() {
     return promised;
   }
 
@@ -246,8 +246,8 @@ public final class NodeLifecycle {
     return held != null && !held.lost() && now.nanos() - untilNanos() < 0;
   }
 
-  /** Returns whether it has a right, and has not begun to release it. */
-  public boolean keepsRight(Moment now) {
+  /** Returns whether the lease is valid, and the node has not begun to give it up. */
+  public boolean keepsValidLease(Moment now) {
     return takesPart() && !releasing && mayStayActive(now);
   }
 

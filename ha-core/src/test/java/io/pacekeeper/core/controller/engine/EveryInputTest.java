@@ -33,7 +33,7 @@ class EveryInputTest {
           new Input.Connected(1),
           new Input.Disconnected(),
           new Input.NotAdmitted("wrong password"),
-          new Input.RightAsked(1),
+          new Input.LeaseAsked(1),
           new Input.ReadDone(999, List.of()),
           new Input.ReadFailed(999, "not connected"),
           new Input.Changed(new Stored(DocumentKey.HISTORY, 0, 1, 0, 1, null, "no JSON")),

@@ -106,7 +106,7 @@ class LocateTest {
   }
 
   @Test
-  void whatANodeKnowsHoldsUntilItsRightEndsAndAgainWhenItIsBack() {
+  void knownLocationsHoldUntilTheLeaseEndsAndAgainWhenTheNodeIsBack() {
     Node client = start(LEADER);
     pass(30_000);
     assertThat(client.directory.untilNanos()).isEqualTo(client.guard.beginUntilNanos());

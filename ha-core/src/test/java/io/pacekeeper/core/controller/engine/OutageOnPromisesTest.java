@@ -116,7 +116,7 @@ class OutageOnPromisesTest {
   }
 
   @Test
-  void aNodeWithoutARightNeitherAsksNorAnswers() {
+  void aNodeWithoutAValidLeaseNeitherAsksNorAnswers() {
     peers.storeGoesAway();
     peers.passes = (from, to) -> false;
     peers.pass(3.1);

@@ -93,7 +93,7 @@ final class SimulatedGuard implements HaltGuard {
   }
 
   /** Returns whether the lease has not ended, as its holder counts. */
-  boolean hasRight() {
+  boolean hasValidLease() {
     Effect.Guard current = deadlines;
     return current != null && now() - current.killAtNanos() - killBudgetNanos < 0;
   }

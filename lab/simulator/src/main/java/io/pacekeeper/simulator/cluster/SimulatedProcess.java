@@ -203,7 +203,7 @@ public final class SimulatedProcess {
 
   /** Returns whether the lease gives the incarnation a right to be active still. */
   boolean mayBeActive(String asked) {
-    return isAlive() && asked.equals(incarnation) && guard.hasRight();
+    return isAlive() && asked.equals(incarnation) && guard.hasValidLease();
   }
 
   /** Returns how much it has done: what it heard, thought, sent and ran. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Nodes with and without this feature can therefore share a cluster, and a rolling restart can turn
  * the feature on or off.
  */
-public final class PromisedRight {
+public final class PromisedLease {
   private final long lengthNanos;
 
   /** The list of the last renewal that was answered as committed. */
@@ -31,7 +31,7 @@ public final class PromisedRight {
   private final Set<String> missing = new TreeSet<>();
   private @Nullable Long untilNanos;
 
-  public PromisedRight(Duration length) {
+  public PromisedLease(Duration length) {
     lengthNanos = length.toNanos();
   }
 
@@ -83,7 +83,7 @@ public final class PromisedRight {
     return Collections.unmodifiableSet(missing);
   }
 
-  /** Counts a promise. The caller must still have a right. */
+  /** Counts a promise. The caller must still have a valid lease. */
   public void count(PeerMessage promise) {
     if (promise.round() == round && missing.remove(promise.from()) && missing.isEmpty()) {
       long promised = askedNanos + lengthNanos;
