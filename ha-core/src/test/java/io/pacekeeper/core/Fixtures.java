@@ -236,7 +236,7 @@ public final class Fixtures {
         id,
         operation,
         resource,
-        new Effect.Right(Role.STARTED, token, true),
+        new Effect.Grant(Role.STARTED, token, true),
         reason,
         /* callback= */ null,
         /* external= */ null,

@@ -31,7 +31,7 @@ public final class Fixtures {
         id,
         operation,
         resource,
-        new Effect.Right(Role.STARTED, token, true),
+        new Effect.Grant(Role.STARTED, token, true),
         reason,
         /* callback= */ null,
         /* external= */ null,
@@ -39,12 +39,12 @@ public final class Fixtures {
   }
 
   public static Effect.RunOperation runOperation(
-      long id, Operation operation, String resource, Effect.Right right, String reason) {
+      long id, Operation operation, String resource, Effect.Grant grant, String reason) {
     return new Effect.RunOperation(
         id,
         operation,
         resource,
-        right,
+        grant,
         reason,
         /* callback= */ null,
         /* external= */ null,

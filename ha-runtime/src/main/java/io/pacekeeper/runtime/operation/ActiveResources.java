@@ -29,7 +29,7 @@ public final class ActiveResources {
   private final Runnable news;
 
   /** The permissions of the resources and instances that have started, by name. */
-  private final NavigableMap<String, Rights> active = new ConcurrentSkipListMap<>();
+  private final NavigableMap<String, Grants> active = new ConcurrentSkipListMap<>();
 
   private final ResourceListeners listeners = new ResourceListeners(this);
   private final ReentrantLock lock = new ReentrantLock();
@@ -37,16 +37,16 @@ public final class ActiveResources {
   private volatile boolean closed;
 
   /** Null during a change, so that nobody is told less than a listener has seen. */
-  private volatile @Nullable Answers<Rights[]> snapshots = new Answers<>();
+  private volatile @Nullable Answers<Grants[]> snapshots = new Answers<>();
 
   /** The permission to be active, and the one to be promoted if there is one. */
-  record Rights(LeasedActivation start, @Nullable LeasedActivation promotion) {
+  record Grants(LeasedActivation start, @Nullable LeasedActivation promotion) {
     /** Returns what still holds; null if nothing does. */
-    @Nullable Rights held() {
+    @Nullable Grants held() {
       if (start.isRevoked()) {
         return null;
       }
-      return promotion != null && promotion.isRevoked() ? new Rights(start, null) : this;
+      return promotion != null && promotion.isRevoked() ? new Grants(start, null) : this;
     }
 
     LeasedActivation newest() {
@@ -66,9 +66,9 @@ public final class ActiveResources {
   /** Returns the permission under which a resource is active now: a promotion if there is one. */
   public Optional<Activation> find(String resource) {
     LeasedActivation found = null;
-    for (Rights rights : instances(resource).values()) {
-      LeasedActivation newest = rights.newest();
-      if (newest.isValid() && (found == null || rights.promotion() != null)) {
+    for (Grants grants : instances(resource).values()) {
+      LeasedActivation newest = grants.newest();
+      if (newest.isValid() && (found == null || grants.promotion() != null)) {
         found = newest;
       }
     }
@@ -77,8 +77,8 @@ public final class ActiveResources {
 
   /** Returns whether {@link #find} finds something, without allocating. */
   public boolean isActive(String resource) {
-    for (Rights rights : snapshot(resource)) {
-      Rights held = rights.held();
+    for (Grants grants : snapshot(resource)) {
+      Grants held = grants.held();
       if (held != null && held.newest().isValid()) {
         return true;
       }
@@ -89,7 +89,7 @@ public final class ActiveResources {
   /** Returns the instances of a resource that are active now, with what they have published. */
   @SuppressWarnings("ReferenceEquality")
   public OwnInstances locate(String resource, String node) {
-    Rights[] all = snapshot(resource);
+    Grants[] all = snapshot(resource);
     return new OwnInstances(resource, node, all, () -> snapshot(resource) == all);
   }
 
@@ -97,18 +97,18 @@ public final class ActiveResources {
   public void release(String resource) {
     Role role = find(resource).map(Activation::role).orElse(null);
     instances(resource).values().stream()
-        .map(Rights::newest)
+        .map(Grants::newest)
         .filter(one -> one.role() == role)
         .forEach(Activation::release);
   }
 
   /** Returns whether an instance is active; its number is 0 unless it is a numbered one. */
   public boolean has(String resource, int instance) {
-    Rights rights = active.get(InstanceName.of(resource, instance));
-    if (rights == null && instance == 0) {
-      rights = active.get(resource);
+    Grants grants = active.get(InstanceName.of(resource, instance));
+    if (grants == null && instance == 0) {
+      grants = active.get(resource);
     }
-    return rights != null && rights.held() != null;
+    return grants != null && grants.held() != null;
   }
 
   /** Waits until a resource is active, and returns whether it is. */
@@ -143,23 +143,23 @@ public final class ActiveResources {
 
   /** The start of a resource or instance has succeeded. */
   void started(String name, LeasedActivation start) {
-    put(name, new Rights(start, null));
+    put(name, new Grants(start, null));
   }
 
   /** The promotion of an instance has succeeded. */
   void promoted(String name, LeasedActivation start, LeasedActivation promotion) {
-    put(name, new Rights(start, promotion));
+    put(name, new Grants(start, promotion));
   }
 
   /** A permission was revoked. */
   void ended(String name) {
-    change(() -> active.computeIfPresent(name, (same, rights) -> rights.held()));
+    change(() -> active.computeIfPresent(name, (same, grants) -> grants.held()));
     tellSoon(name);
   }
 
   /** What was revoked meanwhile is put, too, but never shown. */
-  private void put(String name, Rights rights) {
-    change(() -> active.put(name, rights));
+  private void put(String name, Grants grants) {
+    change(() -> active.put(name, grants));
     signal();
     tellSoon(name);
   }
@@ -171,13 +171,13 @@ public final class ActiveResources {
   }
 
   /** Returns the same array until the next change. The caller must check what still holds. */
-  private Rights[] snapshot(String resource) {
-    Answers<Rights[]> answers = snapshots;
-    Rights[] kept = answers == null ? null : answers.get(resource);
+  private Grants[] snapshot(String resource) {
+    Answers<Grants[]> answers = snapshots;
+    Grants[] kept = answers == null ? null : answers.get(resource);
     if (kept != null) {
       return kept;
     }
-    Rights[] found = instances(resource).values().toArray(new Rights[0]);
+    Grants[] found = instances(resource).values().toArray(new Grants[0]);
     return answers == null ? found : answers.keep(resource, found);
   }
 
@@ -202,25 +202,25 @@ public final class ActiveResources {
     Map<Role, Integer> counts = new EnumMap<>(Role.class);
     instances(resource)
         .values()
-        .forEach(rights -> counts.merge(rights.newest().role(), 1, Integer::sum));
+        .forEach(grants -> counts.merge(grants.newest().role(), 1, Integer::sum));
     return counts;
   }
 
   /** Returns what holds of a resource or of its numbered instances, by name. */
-  Map<String, Rights> instances(String resource) {
-    Rights single = active.get(resource);
+  Map<String, Grants> instances(String resource) {
+    Grants single = active.get(resource);
     if (single != null) {
-      Rights held = single.held();
+      Grants held = single.held();
       return held == null ? Map.of() : Map.of(resource, held);
     }
     String first = InstanceName.of(resource, 0);
     String prefix = first.substring(0, first.length() - 1);
-    Map<String, Rights> found = new TreeMap<>();
+    Map<String, Grants> found = new TreeMap<>();
     active
         .subMap(prefix, prefix + Character.MAX_VALUE)
         .forEach(
-            (name, rights) -> {
-              Rights held = rights.held();
+            (name, grants) -> {
+              Grants held = grants.held();
               if (held != null) {
                 found.put(name, held);
               }

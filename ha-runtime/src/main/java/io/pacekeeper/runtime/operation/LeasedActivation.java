@@ -104,13 +104,13 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   @Override
   public OptionalInt declaredInstances() {
     return InstanceName.isNumbered(granting.resource())
-        ? OptionalInt.of(granting.right().numbers())
+        ? OptionalInt.of(granting.grant().numbers())
         : OptionalInt.empty();
   }
 
   @Override
   public Role role() {
-    return granting.right().role();
+    return granting.grant().role();
   }
 
   @Override
@@ -120,7 +120,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
 
   @Override
   public long fencingToken() {
-    return granting.right().fencingToken();
+    return granting.grant().fencingToken();
   }
 
   /** Returns the token of the order that granted the permission, which identifies it. */

@@ -1,7 +1,7 @@
 package io.pacekeeper.runtime.operation;
 
 import io.pacekeeper.api.ActiveInstance;
-import io.pacekeeper.runtime.operation.ActiveResources.Rights;
+import io.pacekeeper.runtime.operation.ActiveResources.Grants;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,24 +12,24 @@ import java.util.function.BooleanSupplier;
 public final class OwnInstances {
   private final List<ActiveInstance> found = new ArrayList<>();
   private final List<Seen> seen = new ArrayList<>();
-  private final BooleanSupplier sameRights;
+  private final BooleanSupplier sameGrants;
 
   /** What can change about an instance without {@link ActiveResources} being told. */
   private record Seen(
-      Rights rights, boolean valid, Map<String, String> ofStart, Map<String, String> ofNewest) {
+      Grants grants, boolean valid, Map<String, String> ofStart, Map<String, String> ofNewest) {
     @SuppressWarnings("ReferenceEquality")
     boolean isCurrent() {
-      return rights.held() == rights
-          && rights.newest().isValid() == valid
-          && rights.start().published() == ofStart
-          && rights.newest().published() == ofNewest;
+      return grants.held() == grants
+          && grants.newest().isValid() == valid
+          && grants.start().published() == ofStart
+          && grants.newest().published() == ofNewest;
     }
   }
 
-  OwnInstances(String resource, String node, Rights[] all, BooleanSupplier sameRights) {
-    this.sameRights = sameRights;
-    for (Rights rights : all) {
-      Rights held = rights.held();
+  OwnInstances(String resource, String node, Grants[] all, BooleanSupplier sameGrants) {
+    this.sameGrants = sameGrants;
+    for (Grants grants : all) {
+      Grants held = grants.held();
       if (held == null) {
         continue;
       }
@@ -58,6 +58,6 @@ public final class OwnInstances {
         return false;
       }
     }
-    return sameRights.getAsBoolean();
+    return sameGrants.getAsBoolean();
   }
 }

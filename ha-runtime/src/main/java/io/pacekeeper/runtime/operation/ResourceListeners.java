@@ -5,7 +5,7 @@ import io.pacekeeper.api.ResourceListener;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
-import io.pacekeeper.runtime.operation.ActiveResources.Rights;
+import io.pacekeeper.runtime.operation.ActiveResources.Grants;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,7 +46,7 @@ final class ResourceListeners {
     final Set<String> taken = new TreeSet<>();
 
     /** Each instance's state as last reported to the listener. Only the listener thread uses it. */
-    final Map<String, Rights> told = new HashMap<>();
+    final Map<String, Grants> told = new HashMap<>();
 
     Registration(long number, String resource, ResourceListener listener) {
       this.number = number;
@@ -114,30 +114,30 @@ final class ResourceListeners {
   }
 
   private void tell(Registration registration) {
-    Map<String, Rights> now = new TreeMap<>();
+    Map<String, Grants> now = new TreeMap<>();
     for (String name : registration.taken) {
       now.putAll(active.instances(name));
     }
     // A queued name such as "tenants" stands for all its active instances, so add their names.
     registration.taken.addAll(now.keySet());
     for (String name : registration.taken) {
-      Rights before = registration.told.get(name);
-      Rights rights = now.get(name);
-      if (before != null && (rights == null || rights.start() != before.start())) {
+      Grants before = registration.told.get(name);
+      Grants grants = now.get(name);
+      if (before != null && (grants == null || grants.start() != before.start())) {
         registration.told.remove(name);
         call(registration, before.start(), ResourceListener::stopped);
       }
     }
-    now.forEach((name, rights) -> tell(registration, name, rights));
+    now.forEach((name, grants) -> tell(registration, name, grants));
   }
 
-  private static void tell(Registration registration, String name, Rights rights) {
-    Rights before = registration.told.put(name, rights);
+  private static void tell(Registration registration, String name, Grants grants) {
+    Grants before = registration.told.put(name, grants);
     if (before == null) {
-      call(registration, rights.start(), ResourceListener::started);
+      call(registration, grants.start(), ResourceListener::started);
     }
-    if (rights.promotion() != (before == null ? null : before.promotion())) {
-      call(registration, rights.newest(), ResourceListener::roleChanged);
+    if (grants.promotion() != (before == null ? null : before.promotion())) {
+      call(registration, grants.newest(), ResourceListener::roleChanged);
     }
   }
 

@@ -33,7 +33,7 @@ final class SlowStopWarnings {
     // Agents run outside the JVM, and the JVM is not halted for what may run twice.
     boolean hasBudget =
         stop.external() == null
-            && stop.right().exclusive()
+            && stop.grant().exclusive()
             && !(stop.callback() instanceof Callback.LongStop);
     String resource = InstanceName.resource(stop.resource());
     if (hasBudget && took.compareTo(budget) > 0 && warned.add(resource)) {

@@ -258,9 +258,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
     }
   }
 
-  private void revoke(String name, @Nullable LeasedActivation right, long token) {
-    if (right != null && right.token() == token) {
-      right.revoke();
+  private void revoke(String name, @Nullable LeasedActivation grant, long token) {
+    if (grant != null && grant.token() == token) {
+      grant.revoke();
       shown.ended(name);
     }
   }
@@ -268,7 +268,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
   private void answerLogged(OperationCall call, Consumer<? super Input> mailbox) {
     Effect.RunOperation operation = call.operation();
     String resource = InstanceName.resource(operation.resource());
-    try (LogContext.Saved saved = log.enter(resource, operation.right().fencingToken())) {
+    try (LogContext.Saved saved = log.enter(resource, operation.grant().fencingToken())) {
       answer(call, mailbox);
     }
   }
@@ -321,7 +321,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     } else if (found != Found.FAILED) {
       shown.started(probe.resource(), probed.activation);
       if (found.isPromoted()) {
-        Effect.Right right = new Effect.Right(Role.PROMOTED, probe.token(), true);
+        Effect.Grant grant = new Effect.Grant(Role.PROMOTED, probe.token(), true);
         // This operation is never run. It only describes the promotion that the probe has found.
         LeasedActivation promotion =
             activation(
@@ -329,7 +329,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
                     probe.id(),
                     Operation.PROMOTE,
                     probe.resource(),
-                    right,
+                    grant,
                     probe.reason(),
                     /* callback= */ null,
                     /* external= */ null,
@@ -559,7 +559,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
 
   /** Waits for the companion if the resource may run only once. */
   private boolean isGuarded(Effect.RunOperation operation) throws InterruptedException {
-    return !operation.right().exclusive() || guard.awaitOuterGuard();
+    return !operation.grant().exclusive() || guard.awaitOuterGuard();
   }
 
   /** Checks the lease. The caller must use the permission immediately. */

@@ -127,7 +127,7 @@ class CallbackLogTest extends OperationRunnerFixture {
   @Test
   void whatIsActiveOnManyNodesHasNoToken() throws Exception {
     runner.add(Resource.of("mail", NotingAgent::new).build());
-    Effect.Right shared = new Effect.Right(Role.STARTED, 7, false);
+    Effect.Grant shared = new Effect.Grant(Role.STARTED, 7, false);
 
     answer(Fixtures.runOperation(1, Operation.START, "mail", shared, "because"));
 

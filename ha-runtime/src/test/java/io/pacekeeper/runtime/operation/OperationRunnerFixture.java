@@ -59,8 +59,8 @@ abstract class OperationRunnerFixture {
   }
 
   Effect.RunOperation operation(Operation operation, Role role, long token) {
-    Effect.Right right = new Effect.Right(role, token, role == Role.PROMOTED);
-    return Fixtures.runOperation(++nextId, operation, "ledger", right, "because");
+    Effect.Grant grant = new Effect.Grant(role, token, role == Role.PROMOTED);
+    return Fixtures.runOperation(++nextId, operation, "ledger", grant, "because");
   }
 
   void occupyAllThreads() throws InterruptedException {

@@ -166,7 +166,7 @@ class SystemTimerTest {
             1,
             Operation.STOP,
             "job",
-            new Effect.Right(Role.STARTED, 1, true),
+            new Effect.Grant(Role.STARTED, 1, true),
             "",
             new Callback.LongStop(Duration.ofMinutes(1)),
             null,

@@ -34,7 +34,7 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
             9,
             Operation.STOP,
             "ledger",
-            new Effect.Right(Role.STARTED, 7, true),
+            new Effect.Grant(Role.STARTED, 7, true),
             "",
             null,
             null,

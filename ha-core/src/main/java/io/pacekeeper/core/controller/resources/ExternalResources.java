@@ -218,7 +218,7 @@ public final class ExternalResources {
           service,
           new Callback.Reload(),
           definition.start().timeout(),
-          OperationStarter.right(service, given, service.isPromoted()),
+          OperationStarter.grant(service, given, service.isPromoted()),
           "its parameters have changed",
           now);
     }
@@ -282,8 +282,8 @@ public final class ExternalResources {
   private void run(
       LocalResource service, Callback.Probe probe, Duration timeout, Moment now, Conditions given) {
     service.prepareProbe();
-    Effect.Right right = OperationStarter.right(service, given, false);
-    table.run(service, probe, timeout, right, "it was found running", now);
+    Effect.Grant grant = OperationStarter.grant(service, given, false);
+    table.run(service, probe, timeout, grant, "it was found running", now);
     table.updateActiveCount(service, false);
   }
 

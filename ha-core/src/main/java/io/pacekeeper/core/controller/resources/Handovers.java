@@ -63,7 +63,7 @@ final class Handovers {
           service,
           new Callback.MigrateTo(),
           migration.toTimeout(),
-          OperationStarter.right(service, given, false),
+          OperationStarter.grant(service, given, false),
           stop.reason(),
           now);
     }

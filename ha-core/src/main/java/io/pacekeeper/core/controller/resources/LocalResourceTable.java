@@ -214,7 +214,7 @@ final class LocalResourceTable {
       Operation operation,
       @Nullable Check check,
       Duration timeout,
-      Effect.Right right,
+      Effect.Grant grant,
       String reason,
       Moment now) {
     run(
@@ -223,7 +223,7 @@ final class LocalResourceTable {
             ++lastOperation,
             operation,
             service.id,
-            right,
+            grant,
             reason,
             null,
             external(service, check, timeout),
@@ -237,7 +237,7 @@ final class LocalResourceTable {
       LocalResource service,
       Callback callback,
       Duration timeout,
-      Effect.Right right,
+      Effect.Grant grant,
       String reason,
       Moment now) {
     Operation operation =
@@ -251,7 +251,7 @@ final class LocalResourceTable {
             ++lastOperation,
             operation,
             service.id,
-            right,
+            grant,
             reason,
             callback,
             external(service, null, timeout),

@@ -145,7 +145,7 @@ final class Notifier {
           service,
           next,
           timeout,
-          OperationStarter.right(service, given, service.isPromoted()),
+          OperationStarter.grant(service, given, service.isPromoted()),
           "notification",
           now);
     }

@@ -182,7 +182,7 @@ final class OperationStarter {
         new Effect.RevokeActivation(
             service.id, service.promotion.token(), /* onlyPromotion= */ true));
     Duration timeout = PromotionPolicies.of(given.definition(service)).demote().timeout();
-    table.run(service, Operation.DEMOTE, null, timeout, right(service, given, true), reason, now);
+    table.run(service, Operation.DEMOTE, null, timeout, grant(service, given, true), reason, now);
   }
 
   private static String reason(
@@ -245,11 +245,11 @@ final class OperationStarter {
     table.out.add(new Effect.RevokeActivation(service.id, service.token()));
     ResourceDefinition definition = given.definition(service);
     Duration timeout = definition.stop().timeout();
-    Effect.Right right = right(service, given, false);
+    Effect.Grant grant = grant(service, given, false);
     if (table.declared.getOrDefault(service.resource, definition).handling().longStop()) {
-      table.run(service, new Callback.LongStop(timeout), timeout, right, reason, now);
+      table.run(service, new Callback.LongStop(timeout), timeout, grant, reason, now);
     } else {
-      table.run(service, Operation.STOP, null, timeout, right, reason, now);
+      table.run(service, Operation.STOP, null, timeout, grant, reason, now);
     }
   }
 
@@ -287,7 +287,7 @@ final class OperationStarter {
   private void runStart(
       LocalResource service, OrderedAction ordered, Moment now, Conditions given) {
     ResourceDefinition definition = given.definition(service);
-    Effect.Right right = granted(service, given, false);
+    Effect.Grant grant = granted(service, given, false);
     MigrationPolicy migration = definition.handling().migration();
     String state = ordered.state();
     if (state == null || migration == null) {
@@ -296,7 +296,7 @@ final class OperationStarter {
           Operation.START,
           null,
           definition.start().timeout(),
-          right,
+          grant,
           ordered.reason(),
           now);
     } else {
@@ -304,7 +304,7 @@ final class OperationStarter {
           service,
           new Callback.MigrateFrom(state),
           migration.fromTimeout(),
-          right,
+          grant,
           ordered.reason(),
           now);
     }
@@ -378,7 +378,7 @@ final class OperationStarter {
           Operation.MONITOR,
           new Check(due.monitor(), monitor),
           monitor.timeout(),
-          right(service, given, service.isPromoted()),
+          grant(service, given, service.isPromoted()),
           "recurring",
           now);
     }
@@ -391,29 +391,29 @@ final class OperationStarter {
       Moment now,
       Conditions given) {
     table.busy.put(service.id, service);
-    Effect.Right right = right(service, given, service.isPromoted());
+    Effect.Grant grant = grant(service, given, service.isPromoted());
     if (instead != null) {
-      table.run(service, instead, timeout, right, "by hand", now);
+      table.run(service, instead, timeout, grant, "by hand", now);
     } else {
-      table.run(service, Operation.MONITOR, null, timeout, right, "by hand", now);
+      table.run(service, Operation.MONITOR, null, timeout, grant, "by hand", now);
     }
   }
 
   /** Returns the right that a start or a promotion gives. */
-  private Effect.Right granted(LocalResource service, Conditions given, boolean promotion) {
-    Effect.Right right = right(service, given, promotion);
+  private Effect.Grant granted(LocalResource service, Conditions given, boolean promotion) {
+    Effect.Grant grant = grant(service, given, promotion);
     ResourceKind kind =
         table.kinds.getOrDefault(service.resource, ResourceKind.of(given.definition(service)));
-    return new Effect.Right(
-        right.role(), right.token(), right.exclusive(), Math.max(0, kind.numbers()));
+    return new Effect.Grant(
+        grant.role(), grant.token(), grant.exclusive(), Math.max(0, kind.numbers()));
   }
 
   /** Returns the right under which an operation runs: that of the start or of the promotion. */
-  static Effect.Right right(LocalResource service, Conditions given, boolean promotion) {
+  static Effect.Grant grant(LocalResource service, Conditions given, boolean promotion) {
     ResourceDefinition definition = given.definition(service);
     Role role =
         promotion ? Role.PROMOTED : definition.isPromotable() ? Role.UNPROMOTED : Role.STARTED;
-    return new Effect.Right(
+    return new Effect.Grant(
         role,
         promotion ? service.promotion.token() : service.token(),
         promotion || !definition.isAnonymousClone());

@@ -20,15 +20,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PublishedValues {
   /** A start or a promotion. One order can give both the same token. */
-  private record Right(long token, boolean promotion) {}
+  private record Grant(long token, boolean promotion) {}
 
   /** The values by resource or instance, and by the right under which they were published. */
-  private final SortedMap<String, Map<Right, SortedMap<String, String>>> all = new TreeMap<>();
+  private final SortedMap<String, Map<Grant, SortedMap<String, String>>> all = new TreeMap<>();
 
   /** Replaces what a service has published under the same right. */
   void put(Input.ServicePublished news) {
     all.computeIfAbsent(news.resource(), one -> new LinkedHashMap<>())
-        .put(new Right(news.token(), news.ofPromotion()), news.values());
+        .put(new Grant(news.token(), news.ofPromotion()), news.values());
   }
 
   /** Returns what the cluster is to see, and forgets what has ended. */
@@ -38,7 +38,7 @@ public final class PublishedValues {
     all.forEach(
         (id, values) -> {
           LocalResource service = services.get(id);
-          values.keySet().removeIf(right -> !isHeld(service, right));
+          values.keySet().removeIf(grant -> !isHeld(service, grant));
           if (service != null && service.phase() == Phase.STARTED && !service.isToStop()) {
             Published published = published(service, definitions.apply(service.resource), values);
             if (!published.values().isEmpty()) {
@@ -50,25 +50,25 @@ public final class PublishedValues {
     return shown;
   }
 
-  private static boolean isHeld(@Nullable LocalResource service, Right right) {
+  private static boolean isHeld(@Nullable LocalResource service, Grant grant) {
     return service != null
         && service.isPossiblyActive()
-        && (right.promotion()
-            ? service.isPromoted() && service.promotion.token() == right.token()
-            : service.token() == right.token());
+        && (grant.promotion()
+            ? service.isPromoted() && service.promotion.token() == grant.token()
+            : service.token() == grant.token());
   }
 
   private static Published published(
       LocalResource service,
       ResourceDefinition definition,
-      Map<Right, SortedMap<String, String>> values) {
+      Map<Grant, SortedMap<String, String>> values) {
     ResourceState state = service.state();
     boolean promoted = state.promotion().stage() == Stage.PROMOTED;
     SortedMap<String, String> shown =
-        new TreeMap<>(values.getOrDefault(new Right(state.token(), false), new TreeMap<>()));
+        new TreeMap<>(values.getOrDefault(new Grant(state.token(), false), new TreeMap<>()));
     if (promoted) {
       shown.putAll(
-          values.getOrDefault(new Right(state.promotion().token(), true), new TreeMap<>()));
+          values.getOrDefault(new Grant(state.promotion().token(), true), new TreeMap<>()));
     }
     return published(state, definition, shown);
   }

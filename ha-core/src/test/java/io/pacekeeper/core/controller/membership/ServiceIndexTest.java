@@ -22,7 +22,8 @@ class ServiceIndexTest {
 
   private void member(String id, String group, int position) {
     definitions.put(
-        id, Resource.whileOpen(id, right -> () -> {}).group(group, position).build().definition());
+        id,
+        Resource.whileOpen(id, activation -> () -> {}).group(group, position).build().definition());
     instances.add(new ActiveInstance(id, 0, "node1", Role.STARTED, 1, Map.of("port", "80")));
   }
 

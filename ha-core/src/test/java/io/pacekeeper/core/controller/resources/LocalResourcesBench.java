@@ -107,7 +107,7 @@ public final class LocalResourcesBench {
         id,
         operation,
         resource,
-        new Effect.Right(Role.STARTED, token(number), true),
+        new Effect.Grant(Role.STARTED, token(number), true),
         reason,
         null,
         null,

@@ -63,7 +63,7 @@ class LocalResourcesPromotionTest {
         id,
         operation,
         "db",
-        new Effect.Right(role, token(number), role == Role.PROMOTED),
+        new Effect.Grant(role, token(number), role == Role.PROMOTED),
         reason,
         null,
         null,
@@ -133,11 +133,11 @@ class LocalResourcesPromotionTest {
   void theStartOfAnAnonymousCloneCarriesNoFencingTokenAndItsPromotionDoes() {
     List<Effect> effects = bench.order(1, start(1, "db"));
     Effect.RunOperation start = (Effect.RunOperation) effects.get(0);
-    assertThat(start.right().fencingToken()).isZero();
+    assertThat(start.grant().fencingToken()).isZero();
     assertThat(start.token()).isEqualTo(token(1));
     bench.returned(1);
     Effect.RunOperation promotion = (Effect.RunOperation) bench.order(2, promote(2, "db")).get(0);
-    assertThat(promotion.right().fencingToken()).isEqualTo(token(2));
+    assertThat(promotion.grant().fencingToken()).isEqualTo(token(2));
   }
 
   @Test

@@ -107,7 +107,7 @@ final class AgentOperations {
           announcements.told(running, notify);
           require(status);
         } else {
-          monitor(running, operation.right().role() == Role.PROMOTED, call);
+          monitor(running, operation.grant().role() == Role.PROMOTED, call);
         }
       }
     }

@@ -90,7 +90,7 @@ final class ScriptedHost implements AutoCloseable {
             1,
             operation,
             definition.id(),
-            new Effect.Right(role, 1, true),
+            new Effect.Grant(role, 1, true),
             "test",
             callback,
             call,

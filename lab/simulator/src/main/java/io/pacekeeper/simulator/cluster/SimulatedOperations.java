@@ -173,7 +173,7 @@ public final class SimulatedOperations implements OperationRunner {
   private void await(Call call, long timeoutNanos) {
     Operation operation = call.effect.operation();
     boolean grants = operation == Operation.START || operation == Operation.PROMOTE;
-    if (!grants || !call.effect.right().exclusive() || permitted.getAsBoolean()) {
+    if (!grants || !call.effect.grant().exclusive() || permitted.getAsBoolean()) {
       begin(call);
     } else if (timeoutNanos <= 0) {
       answer(call, new Input.OperationRefused(call.effect.id()));
@@ -222,13 +222,13 @@ public final class SimulatedOperations implements OperationRunner {
             effect.operation(),
             effect.resource(),
             effect.token(),
-            effect.right().exclusive()));
+            effect.grant().exclusive()));
     checkpoints.began(effect, call.taken);
     boolean starts = effect.operation() == Operation.START;
     if (starts) {
       active.put(effect.resource(), effect.token());
     }
-    if ((starts || effect.operation() == Operation.PROMOTE) && effect.right().exclusive()) {
+    if ((starts || effect.operation() == Operation.PROMOTE) && effect.grant().exclusive()) {
       exclusive.put(effect.resource(), effect.token());
       write(effect.resource(), effect.token());
     }
@@ -277,7 +277,7 @@ public final class SimulatedOperations implements OperationRunner {
     }
     int score = behaviour.promotionScore();
     if (effect.operation() == Operation.START
-        && effect.right().role() == Role.UNPROMOTED
+        && effect.grant().role() == Role.UNPROMOTED
         && score > 0) {
       call.mailbox.accept(new Input.PromotionScoreSet(effect.resource(), effect.token(), score));
     }

@@ -30,19 +30,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NothingStartsWhileUnclean implements Invariant {
   /** What may be had only once: a resource's being active, or promoted. */
-  private record Right(Operation operation, String resource) implements Comparable<Right> {
+  private record ExclusiveRole(Operation operation, String resource)
+      implements Comparable<ExclusiveRole> {
     @Override
-    public int compareTo(Right other) {
+    public int compareTo(ExclusiveRole other) {
       int byResource = resource.compareTo(other.resource);
       return byResource != 0 ? byResource : operation.compareTo(other.operation);
     }
   }
 
   /** The newest order to start or promote a resource that an incarnation has not accounted for. */
-  private final Map<String, Map<Right, OrderNumber>> open = new TreeMap<>();
+  private final Map<String, Map<ExclusiveRole, OrderNumber>> open = new TreeMap<>();
 
   /** The newest such order that an incarnation has accounted for. */
-  private final Map<String, Map<Right, OrderNumber>> accounted = new TreeMap<>();
+  private final Map<String, Map<ExclusiveRole, OrderNumber>> accounted = new TreeMap<>();
 
   /** What the DC knew when it gave each order. */
   private final Map<String, SchedulerInput> inputs = new HashMap<>();
@@ -97,16 +98,16 @@ public final class NothingStartsWhileUnclean implements Invariant {
   /** A start that was accounted for is not open again when it is named again: it runs once. */
   private void order(String incarnation, OrderedAction action) {
     OrderNumber number = OrderNumber.ofToken(action.token());
-    Right right = new Right(action.operation(), action.resource());
-    OrderNumber closed = of(accounted, incarnation).getOrDefault(right, OrderNumber.NONE);
+    ExclusiveRole role = new ExclusiveRole(action.operation(), action.resource());
+    OrderNumber closed = of(accounted, incarnation).getOrDefault(role, OrderNumber.NONE);
     if (number.compareTo(closed) > 0) {
-      of(open, incarnation).put(right, number);
+      of(open, incarnation).put(role, number);
     }
   }
 
   private void report(ReportDocument report) {
-    Map<Right, OrderNumber> ordered = of(open, report.incarnation());
-    for (Map.Entry<Right, OrderNumber> entry : new TreeMap<>(ordered).entrySet()) {
+    Map<ExclusiveRole, OrderNumber> ordered = of(open, report.incarnation());
+    for (Map.Entry<ExclusiveRole, OrderNumber> entry : new TreeMap<>(ordered).entrySet()) {
       ResourceState state =
           report.resources().getOrDefault(entry.getKey().resource(), ResourceState.STOPPED);
       boolean over =
@@ -118,20 +119,19 @@ public final class NothingStartsWhileUnclean implements Invariant {
       }
     }
     // A node drops the promotion of what is stopped and not to be started, whenever it reads it.
-    for (Right right : List.copyOf(ordered.keySet())) {
-      ResourceState state =
-          report.resources().getOrDefault(right.resource(), ResourceState.STOPPED);
+    for (ExclusiveRole role : List.copyOf(ordered.keySet())) {
+      ResourceState state = report.resources().getOrDefault(role.resource(), ResourceState.STOPPED);
       if (!state.phase().isPossiblyActive()
-          && !ordered.containsKey(new Right(Operation.START, right.resource()))) {
-        close(report.incarnation(), right);
+          && !ordered.containsKey(new ExclusiveRole(Operation.START, role.resource()))) {
+        close(report.incarnation(), role);
       }
     }
   }
 
-  private void close(String incarnation, Right right) {
-    OrderNumber number = of(open, incarnation).remove(right);
+  private void close(String incarnation, ExclusiveRole role) {
+    OrderNumber number = of(open, incarnation).remove(role);
     if (number != null) {
-      of(accounted, incarnation).put(right, number);
+      of(accounted, incarnation).put(role, number);
     }
   }
 
@@ -149,10 +149,10 @@ public final class NothingStartsWhileUnclean implements Invariant {
   }
 
   private void requireClean(Happening.OperationBegan began, World world) {
-    Right right = new Right(began.operation(), began.resource());
-    for (Map.Entry<String, Map<Right, OrderNumber>> entry : open.entrySet()) {
+    ExclusiveRole role = new ExclusiveRole(began.operation(), began.resource());
+    for (Map.Entry<String, Map<ExclusiveRole, OrderNumber>> entry : open.entrySet()) {
       String incarnation = entry.getKey();
-      OrderNumber ordered = entry.getValue().get(right);
+      OrderNumber ordered = entry.getValue().get(role);
       if (ordered != null
           && ordered.token() != began.token()
           && !over.contains(incarnation)
@@ -181,8 +181,8 @@ public final class NothingStartsWhileUnclean implements Invariant {
     return began.operation() == Operation.START && then != null && then.isAnonymousClone();
   }
 
-  private static Map<Right, OrderNumber> of(
-      Map<String, Map<Right, OrderNumber>> orders, String incarnation) {
+  private static Map<ExclusiveRole, OrderNumber> of(
+      Map<String, Map<ExclusiveRole, OrderNumber>> orders, String incarnation) {
     return orders.computeIfAbsent(incarnation, id -> new TreeMap<>());
   }
 }

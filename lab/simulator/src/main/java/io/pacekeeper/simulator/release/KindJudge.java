@@ -69,7 +69,7 @@ final class KindJudge implements Invariant {
   }
 
   private void requireNoOtherKind(RunOperation call, Node node, Service code) {
-    Integer number = call.right().numbers();
+    Integer number = call.grant().numbers();
     boolean renumbered = !number.equals(numbers.put(code.id(), number));
     for (Instance other : observed.active(code.id())) {
       Node peer = fleet.node(other.node);
@@ -109,7 +109,7 @@ final class KindJudge implements Invariant {
 
   private void requireOwnToken(RunOperation call, Node node, Service code) {
     boolean single = !code.kind().cloned();
-    long token = call.right().fencingToken();
+    long token = call.grant().fencingToken();
     if (token != 0) {
       Boolean ofSingleton = tokens.put(new Token(code.id(), token), single);
       if (ofSingleton != null && (single || ofSingleton)) {
