@@ -379,9 +379,9 @@ final class JobAgent implements ResourceAgent {
       return true;
     }
 
-    private boolean awaitGuard(RunActivation run) {
+    private boolean awaitWatchdog(RunActivation run) {
       try {
-        while (!host.awaitGuard()) {
+        while (!host.awaitWatchdog()) {
           if (run.isToEnd()) {
             return false;
           }
@@ -395,7 +395,7 @@ final class JobAgent implements ResourceAgent {
 
     private void call(RunActivation run) {
       // In this order: a companion that is armed after the end of the lease kills too late.
-      if (!awaitGuard(run) || !enter(run)) {
+      if (!awaitWatchdog(run) || !enter(run)) {
         tell(machine::notBegun);
         return;
       }

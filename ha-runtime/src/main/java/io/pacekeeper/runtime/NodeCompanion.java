@@ -9,7 +9,7 @@ import io.pacekeeper.runtime.companion.CompanionProcess;
 import io.pacekeeper.runtime.companion.ContainerLayout;
 import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.runtime.companion.LostVariables;
-import io.pacekeeper.runtime.companion.OuterGuard;
+import io.pacekeeper.runtime.companion.OuterWatchdog;
 import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.util.List;
@@ -120,9 +120,9 @@ final class NodeCompanion {
    *
    * @param layout why even a working companion could not report a crash; empty if it could
    */
-  static OuterGuard.Listener listener(
+  static OuterWatchdog.Listener listener(
       boolean required, String layout, Consumer<? super Input> mailbox) {
-    return new OuterGuard.Listener() {
+    return new OuterWatchdog.Listener() {
       private boolean starting = true;
 
       @Override
@@ -133,7 +133,7 @@ final class NodeCompanion {
         }
         // The node stays eligible, because such a companion still kills a paused JVM.
         String why = reason.isEmpty() ? layout : reason;
-        mailbox.accept(new Input.GuardChanged(why.isEmpty() ? "" : CANNOT_REPORT + why));
+        mailbox.accept(new Input.CompanionChanged(why.isEmpty() ? "" : CANNOT_REPORT + why));
       }
 
       @Override
@@ -145,7 +145,7 @@ final class NodeCompanion {
 
       @Override
       public void doesNotGuard() {
-        mailbox.accept(new Input.GuardChanged(NOT_YET));
+        mailbox.accept(new Input.CompanionChanged(NOT_YET));
         if (required) {
           mailbox.accept(new Input.EligibilityChanged(WITHOUT));
         }
@@ -154,7 +154,7 @@ final class NodeCompanion {
   }
 
   /** Returns what guards the node from outside, or null if nothing does. */
-  @Nullable OuterGuard outerGuard() {
+  @Nullable OuterWatchdog outerWatchdog() {
     return process;
   }
 

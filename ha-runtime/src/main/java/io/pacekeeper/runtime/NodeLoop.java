@@ -10,7 +10,7 @@ import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.runtime.fencing.Fencer;
 import io.pacekeeper.runtime.health.HealthGauges;
-import io.pacekeeper.runtime.lease.HaltGuard;
+import io.pacekeeper.runtime.lease.Watchdog;
 import io.pacekeeper.runtime.operation.OperationRunner;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ public final class NodeLoop {
       ClusterLayer layer,
       OperationRunner operations,
       Fencer fencer,
-      HaltGuard guard,
+      Watchdog watchdog,
       HealthGauges gauges,
       BiConsumer<Effect.Decide, Consumer<? super Input>> decider,
       Consumer<? super ClusterEvent> events,
@@ -198,8 +198,8 @@ public final class NodeLoop {
   /** Arms the guard before any other effect, so that nothing starts without its protection. */
   private void arm(List<Effect> effects) {
     for (Effect effect : effects) {
-      if (effect instanceof Effect.Guard deadlines && deadlines.armed()) {
-        handlers.guard().set(deadlines);
+      if (effect instanceof Effect.WatchdogDeadlines deadlines && deadlines.armed()) {
+        handlers.watchdog().set(deadlines);
       }
     }
   }
@@ -249,8 +249,8 @@ public final class NodeLoop {
       handlers.fencer().use(use.devices());
     } else if (effect instanceof Effect.Prove prove) {
       prove(prove);
-    } else if (effect instanceof Effect.Guard deadlines) {
-      handlers.guard().set(deadlines);
+    } else if (effect instanceof Effect.WatchdogDeadlines deadlines) {
+      handlers.watchdog().set(deadlines);
     } else if (effect instanceof Effect.OfPeers ofPeers) {
       handlers.peers().accept(ofPeers);
     } else if (effect instanceof Effect.Publish publish) {
@@ -263,7 +263,7 @@ public final class NodeLoop {
       Duration took = scheduled.waited().plusNanos(clock.now().nanos() - begun.nanos());
       handlers.decisions().accept(scheduled.decision(), took);
     } else if (effect instanceof Effect.Halt halt) {
-      handlers.guard().halt(halt);
+      handlers.watchdog().halt(halt);
     } else if (effect instanceof Effect.Finished finished) {
       handlers.finished().accept(finished.reason());
     } else {

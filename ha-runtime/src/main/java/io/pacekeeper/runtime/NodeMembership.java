@@ -26,7 +26,7 @@ import io.pacekeeper.runtime.fencing.FencingSettings;
 import io.pacekeeper.runtime.fencing.ThreadedFencer;
 import io.pacekeeper.runtime.health.CpuThrottling;
 import io.pacekeeper.runtime.health.JvmHealthGauges;
-import io.pacekeeper.runtime.lease.LeaseGuard;
+import io.pacekeeper.runtime.lease.LeaseWatchdog;
 import io.pacekeeper.runtime.log.SafeLog;
 import io.pacekeeper.runtime.operation.NodeCheckpoints;
 import io.pacekeeper.runtime.operation.OperationThreads;
@@ -64,7 +64,7 @@ final class NodeMembership extends AbstractMembership {
   private final NodeCompanion companion;
   private final DeathProofs proofs;
   private final Controller controller;
-  private final LeaseGuard guard;
+  private final LeaseWatchdog watchdog;
   private final CpuThrottling throttling;
   private final OperationThreads threads;
   private final ThreadedOperationRunner runner;
@@ -127,18 +127,18 @@ final class NodeMembership extends AbstractMembership {
             "cluster=" + cluster + " node=" + settings.node(),
             System.getProperty("java.io.tmpdir"),
             controller.process());
-    this.guard =
-        new LeaseGuard(
+    this.watchdog =
+        new LeaseWatchdog(
             cluster,
             settings.clock()::nanoTime,
             settings.halter(),
             haltMessageTimeout(settings.options().lease()),
-            companion.outerGuard(),
+            companion.outerWatchdog(),
             companion.isRequired());
     this.throttling =
         new CpuThrottling("ha-" + cluster + "-cpu", settings.options().lease().length());
-    guard.useThrottling(throttling::finding);
-    throttling.endWhen(guard::isHalting);
+    watchdog.useThrottling(throttling::finding);
+    throttling.endWhen(watchdog::isHalting);
     this.threads =
         new OperationThreads(
             cluster,
@@ -147,8 +147,8 @@ final class NodeMembership extends AbstractMembership {
             settings.clock()::nanoTime);
     this.runner =
         new ThreadedOperationRunner(
-            settings.log(), settings.options().lease(), guard, threads, active, observers);
-    guard.use(runner.whereabouts());
+            settings.log(), settings.options().lease(), watchdog, threads, active, observers);
+    watchdog.use(runner.whereabouts());
     resources.forEach(runner::add);
     AgentHost.Provider provider = AgentHost.provider();
     this.agents =
@@ -162,9 +162,9 @@ final class NodeMembership extends AbstractMembership {
     this.deviceMonitors =
         new DeviceMonitors(settings.node(), fencing, deviceCalls, owner::publish, this::post);
     ThreadedFencer fencer =
-        new ThreadedFencer(fencing, deviceCalls, deviceMonitors, guard::mayBegin);
+        new ThreadedFencer(fencing, deviceCalls, deviceMonitors, watchdog::mayBegin);
     fencer.runAgentsOn(agents);
-    this.thread = new NodeThread(cluster, settings.clock(), guard, this::loopEnded);
+    this.thread = new NodeThread(cluster, settings.clock(), watchdog, this::loopEnded);
     this.loop =
         new NodeLoop(
             controller,
@@ -172,7 +172,7 @@ final class NodeMembership extends AbstractMembership {
                 layer,
                 runner,
                 fencer,
-                guard,
+                watchdog,
                 new JvmHealthGauges(),
                 decisions::decide,
                 this::heard,
@@ -199,7 +199,7 @@ final class NodeMembership extends AbstractMembership {
     if (obstacle != null) {
       loop.post(new Input.EligibilityChanged(obstacle));
     }
-    loop.post(new Input.GuardChanged(companion.unguarded()));
+    loop.post(new Input.CompanionChanged(companion.unguarded()));
     if (layer.isStandalone()) {
       loop.post(new Input.Standalone());
     }
@@ -287,7 +287,7 @@ final class NodeMembership extends AbstractMembership {
             .length()
             .minus(lease.killBudget())
             .minus(lease.renewEvery())
-            .minusNanos(Math.max(0, guard.remainingNanos()));
+            .minusNanos(Math.max(0, watchdog.remainingNanos()));
     return overdue.isNegative() ? Duration.ZERO : overdue;
   }
 
@@ -378,14 +378,14 @@ final class NodeMembership extends AbstractMembership {
         }
         reportExits();
       }
-      if (guard.isArmed() && layer.isStandalone()) {
+      if (watchdog.isArmed() && layer.isStandalone()) {
         LOG.warn(
             "cluster={} this node is closed, but keeps its folder until the runs of its jobs have ended",
             settings.cluster());
         return;
       }
-      if (guard.isArmed()) {
-        guard.halt(
+      if (watchdog.isArmed()) {
+        watchdog.halt(
             "its resources did not stop within "
                 + Durations.format(timeout)
                 + " while it was leaving");
@@ -412,8 +412,8 @@ final class NodeMembership extends AbstractMembership {
     // First, so that nothing starts after the check.
     thread.stop();
     thread.awaitEnd();
-    if (guard.isArmed()) {
-      guard.haltAfter("it failed to leave while resources were active: ", cause);
+    if (watchdog.isArmed()) {
+      watchdog.haltAfter("it failed to leave while resources were active: ", cause);
     }
     LOG.error("cluster={} this node failed to leave, and stops", settings.cluster(), cause);
     end(new HaException(settings.node() + " failed to leave", cause));
@@ -436,7 +436,7 @@ final class NodeMembership extends AbstractMembership {
 
   private void knows(NodeKnowledge knowledge) {
     warmup.giveWay(knowledge.members());
-    LocalView now = new LocalView(knowledge, guard::remainingNanos, settings.clock()::nanoTime);
+    LocalView now = new LocalView(knowledge, watchdog::remainingNanos, settings.clock()::nanoTime);
     known = now;
     observers.hosts(settings.cluster(), now.hosted());
   }
@@ -524,7 +524,7 @@ final class NodeMembership extends AbstractMembership {
     }
     LOG.attempt("close the proofs of its death", proofs::close);
     LOG.attempt("end the companion", companion::end);
-    guard.close();
+    watchdog.close();
     throttling.close();
     if (!endReported) {
       onEnd.accept(cause);

@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime;
 
-import io.pacekeeper.runtime.lease.LeaseGuard;
+import io.pacekeeper.runtime.lease.LeaseWatchdog;
 import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -22,7 +22,7 @@ final class NodeThread {
   private static final String FAILED = "its controller failed while resources were active: ";
 
   private final Clock clock;
-  private final LeaseGuard guard;
+  private final LeaseWatchdog watchdog;
   private final Consumer<@Nullable Throwable> ended;
   private final RestartingRunnable ending = new RestartingRunnable(this::end);
   private final PauseMeter pauses = new PauseMeter();
@@ -37,9 +37,10 @@ final class NodeThread {
    * @param ended called on the thread when the loop is over, with the exception that ended it, if
    *     any; called again if it throws
    */
-  NodeThread(String cluster, Clock clock, LeaseGuard guard, Consumer<@Nullable Throwable> ended) {
+  NodeThread(
+      String cluster, Clock clock, LeaseWatchdog watchdog, Consumer<@Nullable Throwable> ended) {
     this.clock = clock;
-    this.guard = guard;
+    this.watchdog = watchdog;
     this.ended = ended;
     this.thread = new Thread(this::run, "ha-" + cluster + "-controller");
     thread.setDaemon(true);
@@ -119,8 +120,8 @@ final class NodeThread {
   private void end() {
     Throwable e = failure;
     // The end of the run closes the guard, so it must not begin before the guard has this request.
-    if (e != null && guard.isArmed() && !guard.isHalting()) {
-      guard.haltAfter(FAILED, e);
+    if (e != null && watchdog.isArmed() && !watchdog.isHalting()) {
+      watchdog.haltAfter(FAILED, e);
     }
     RestartingRunnable.requireMemory();
     ended.accept(e);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.companion.DeathReporter;
-import io.pacekeeper.runtime.companion.OuterGuard;
+import io.pacekeeper.runtime.companion.OuterWatchdog;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,18 +12,18 @@ import org.junit.jupiter.api.Test;
 /** What a node tells the cluster of its companion. */
 class CompanionStatusTest {
   private final List<Input> told = new ArrayList<>();
-  private final OuterGuard.Listener companion = NodeCompanion.listener(false, "", told::add);
+  private final OuterWatchdog.Listener companion = NodeCompanion.listener(false, "", told::add);
 
   @Test
   void aCompanionThatEndsWithItsJvmDoesNotGuardButLetsServicesRun() {
-    OuterGuard.Listener required = NodeCompanion.listener(true, "it ends", told::add);
+    OuterWatchdog.Listener required = NodeCompanion.listener(true, "it ends", told::add);
 
     required.obstacleChanged("");
     required.guards();
 
     assertThat(told)
         .containsExactly(
-            new Input.GuardChanged("its companion cannot report a crash: it ends"),
+            new Input.CompanionChanged("its companion cannot report a crash: it ends"),
             new Input.EligibilityChanged(null));
   }
 
@@ -32,7 +32,7 @@ class CompanionStatusTest {
     companion.obstacleChanged(DeathReporter.CONNECTING);
     companion.obstacleChanged("");
 
-    assertThat(told).containsExactly(new Input.GuardChanged(""));
+    assertThat(told).containsExactly(new Input.CompanionChanged(""));
   }
 
   @Test
@@ -42,6 +42,7 @@ class CompanionStatusTest {
 
     assertThat(told)
         .last()
-        .isEqualTo(new Input.GuardChanged("its companion cannot report a crash: it is connecting"));
+        .isEqualTo(
+            new Input.CompanionChanged("its companion cannot report a crash: it is connecting"));
   }
 }

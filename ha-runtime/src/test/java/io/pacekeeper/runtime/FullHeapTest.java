@@ -13,7 +13,7 @@ import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.event.EventDispatcher;
-import io.pacekeeper.runtime.lease.LeaseGuard;
+import io.pacekeeper.runtime.lease.LeaseWatchdog;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.operation.OperationThreads;
 import java.lang.reflect.InvocationHandler;
@@ -73,7 +73,7 @@ class FullHeapTest {
       full = true;
       free();
       System.out.println("the controller has ended the node: " + soon(controller()));
-      System.out.println("the guard has halted: " + soon(guard()));
+      System.out.println("the guard has halted: " + soon(watchdog()));
       System.out.println("events are delivered: " + soon(events()));
       System.out.println("operations run: " + soon(operations()));
       System.out.println("the end of a body is reported: " + soon(body()));
@@ -90,10 +90,10 @@ class FullHeapTest {
       return failed;
     }
 
-    private static CountDownLatch guard() {
+    private static CountDownLatch watchdog() {
       CountDownLatch halted = new CountDownLatch(1);
       CountDownLatch ready = new CountDownLatch(1);
-      new LeaseGuard("shop", () -> fill(ready), status -> halted.countDown(), Duration.ZERO);
+      new LeaseWatchdog("shop", () -> fill(ready), status -> halted.countDown(), Duration.ZERO);
       ready.countDown();
       free();
       return halted;

@@ -19,7 +19,7 @@ import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.promise.PeerMessage;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.runtime.fencing.Fencer;
-import io.pacekeeper.runtime.lease.HaltGuard;
+import io.pacekeeper.runtime.lease.Watchdog;
 import io.pacekeeper.runtime.operation.OperationRunner;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -35,7 +35,7 @@ class NodeLoopTest {
   private final List<String> done = new CopyOnWriteArrayList<>();
 
   @Test
-  void theGuardIsArmedBeforeAnythingIsStarted() throws Exception {
+  void theWatchdogIsArmedBeforeAnythingIsStarted() throws Exception {
     CountDownLatch woken = new CountDownLatch(1);
     try (FakeStore store = new FakeStore();
         ClusterLayer layer = store.layer()) {
@@ -169,7 +169,7 @@ class NodeLoopTest {
             layer,
             new RecordingRunner(),
             new NoFencer(),
-            new RecordingGuard(),
+            new RecordingWatchdog(),
             () -> new Input.Measured(1, 2),
             (request, mailbox) ->
                 mailbox.accept(DecisionRequests.answer(request, Scheduler::schedule)),
@@ -224,9 +224,9 @@ class NodeLoopTest {
     public void revoke(Effect.RevokeActivation revocation) {}
   }
 
-  private final class RecordingGuard implements HaltGuard {
+  private final class RecordingWatchdog implements Watchdog {
     @Override
-    public void set(Effect.Guard deadlines) {
+    public void set(Effect.WatchdogDeadlines deadlines) {
       done.add(deadlines.armed() ? "armed" : "unarmed");
     }
 

@@ -9,7 +9,7 @@ import io.pacekeeper.api.NodeObserver;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
-import io.pacekeeper.runtime.lease.HaltGuard;
+import io.pacekeeper.runtime.lease.Watchdog;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +60,7 @@ class PausedJvmTest {
 
     boolean ended = process.waitFor(30, TimeUnit.SECONDS);
     assertThat(ended).as(ended ? "" : threads(output)).isTrue();
-    assertThat(process.exitValue()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(process.exitValue()).isEqualTo(Watchdog.HALT_STATUS);
     assertThat(begun(output)).isNotEmpty().allMatch(nanos -> nanos - went < 0);
   }
 

@@ -18,7 +18,7 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.Transaction;
-import io.pacekeeper.runtime.lease.HaltGuard;
+import io.pacekeeper.runtime.lease.Watchdog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -423,7 +423,7 @@ class RuntimeNodeTest {
 
     layer.failing = true;
 
-    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(Watchdog.HALT_STATUS);
     node.close();
     halts.clear();
   }

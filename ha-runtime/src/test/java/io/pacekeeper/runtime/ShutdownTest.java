@@ -9,7 +9,7 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.programs.ChildJvm;
-import io.pacekeeper.runtime.lease.HaltGuard;
+import io.pacekeeper.runtime.lease.Watchdog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.Selector;
@@ -74,7 +74,7 @@ class ShutdownTest {
   void aResourceThatCannotBeStoppedHaltsTheJvmThatShutsDown() throws Exception {
     ChildJvm.Ended ended = ChildJvm.run(folder, Exiting.class, "hang");
 
-    assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ended.status()).isEqualTo(Watchdog.HALT_STATUS);
     assertThat(ended.output()).contains("this JVM is halted: the stop of ledger failed: timed out");
   }
 
@@ -83,7 +83,7 @@ class ShutdownTest {
   void aStopThatAnotherHookBreaksLetsTheOtherStopsFinish() throws Exception {
     ChildJvm.Ended ended = ChildJvm.run(folder, HookedLibrary.class);
 
-    assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ended.status()).isEqualTo(Watchdog.HALT_STATUS);
     assertThat(ended.output())
         .containsSubsequence(
             "node1 halts its JVM", "the index is written", "this JVM is halted: the stop of books");
@@ -96,7 +96,7 @@ class ShutdownTest {
     ChildJvm.Ended ended = ChildJvm.run(folder, Exiting.class, "hang", "with a companion");
 
     assertThat(ended.output()).contains("guards this JVM", "this JVM is halted");
-    assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ended.status()).isEqualTo(Watchdog.HALT_STATUS);
   }
 
   /** A resource cannot be stopped, and the log blocks at the same time. */
@@ -104,7 +104,7 @@ class ShutdownTest {
   void aHookThatHangsWithTheLocksOfTheOutputDoesNotHoldUpTheHalt() throws Exception {
     ChildJvm.Ended ended = ChildJvm.run(folder, Exiting.class, "hang", "with a hook that hangs");
 
-    assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ended.status()).isEqualTo(Watchdog.HALT_STATUS);
     assertThat(ended.output()).contains("a hook hangs");
   }
 

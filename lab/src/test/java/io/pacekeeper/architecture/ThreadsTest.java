@@ -77,7 +77,7 @@ class ThreadsTest {
   private static final String TABLE =
       """
       NodeThread           -controller             FullHeapTest             everyThreadGoesOnOrEndsTheNode
-      LeaseGuard           -guard                  FullHeapTest             everyThreadGoesOnOrEndsTheNode
+      LeaseWatchdog        -guard                  FullHeapTest             everyThreadGoesOnOrEndsTheNode
       EventDispatcher      -events                 FullHeapTest             everyThreadGoesOnOrEndsTheNode
       OperationThreads     -operation-             FullHeapTest             everyThreadGoesOnOrEndsTheNode
       OperationThreads     -operation-run          SystemTimerTest          aRunGetsTheClassLoader

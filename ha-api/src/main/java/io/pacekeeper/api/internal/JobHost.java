@@ -176,7 +176,7 @@ public interface JobHost {
    * Blocks briefly, and returns whether the companion knows of the permit, or need not. A run must
    * not begin before that.
    */
-  default boolean awaitGuard() throws InterruptedException {
+  default boolean awaitWatchdog() throws InterruptedException {
     return true;
   }
 

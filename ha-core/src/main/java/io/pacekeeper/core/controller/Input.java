@@ -256,7 +256,7 @@ public sealed interface Input {
    *
    * @param unguarded why it does not, as a sentence without its end; empty if it does
    */
-  record GuardChanged(String unguarded) implements Input {}
+  record CompanionChanged(String unguarded) implements Input {}
 
   /**
    * The operating system has proved that these earlier JVMs, by their ids in the cluster, have

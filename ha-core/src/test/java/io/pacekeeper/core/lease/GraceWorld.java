@@ -26,7 +26,7 @@ final class GraceWorld implements LeaseExplorer.World<GraceWorld> {
     NONE,
     A_GRACE_COUNTS_BEFORE_ITS_COMMIT,
     A_SHORTER_GRACE_COUNTS_FROM_ITS_ANSWER,
-    THE_GUARD_DOES_NOT_HALT,
+    THE_WATCHDOG_DOES_NOT_HALT,
     THE_END_IS_STORED_BEFORE_THE_STOP,
     THE_SUCCESSOR_DOES_NOT_WAIT,
     THE_WAIT_HAS_NO_MARGIN,
@@ -133,7 +133,7 @@ final class GraceWorld implements LeaseExplorer.World<GraceWorld> {
         (name, change) -> {
           GraceWorld world = decode(code());
           change.accept(world);
-          world.guard();
+          world.watchdog();
           to.accept(name, world);
         };
     step.accept("tick", GraceWorld::tick);
@@ -148,8 +148,8 @@ final class GraceWorld implements LeaseExplorer.World<GraceWorld> {
     observed = observes ? Math.min(LONGEST, observed + 1) : 0;
   }
 
-  private void guard() {
-    dead |= !stopped && !leased && sinceLease >= held && flaw != Flaw.THE_GUARD_DOES_NOT_HALT;
+  private void watchdog() {
+    dead |= !stopped && !leased && sinceLease >= held && flaw != Flaw.THE_WATCHDOG_DOES_NOT_HALT;
   }
 
   private void ofHolder(BiConsumer<String, Consumer<GraceWorld>> step) {

@@ -13,7 +13,7 @@ final class PermitWorld implements LeaseExplorer.World<PermitWorld> {
   enum Flaw {
     NONE,
     THE_PERMIT_ARMS_NOTHING,
-    THE_PERMIT_LEAVES_BEFORE_THE_GUARD_IS_SET,
+    THE_PERMIT_LEAVES_BEFORE_THE_WATCHDOG_IS_SET,
     THE_RUN_DOES_NOT_WAIT_FOR_THE_COMPANION,
     AN_OLD_ANSWER_COUNTS,
     THE_LEASE_IS_NOT_CHECKED_AFTER_THE_WAIT,
@@ -41,9 +41,9 @@ final class PermitWorld implements LeaseExplorer.World<PermitWorld> {
   private boolean returns = true;
   private boolean asks;
   private boolean permits;
-  private boolean needsGuard = true;
+  private boolean needsWatchdog = true;
 
-  private boolean guardArmed = true;
+  private boolean watchdogArmed = true;
   private boolean companionArmed = true;
 
   /** The messages in the pipe. Each reverses the one before. */
@@ -77,8 +77,8 @@ final class PermitWorld implements LeaseExplorer.World<PermitWorld> {
     returns = digits.flag(returns);
     asks = digits.flag(asks);
     permits = digits.flag(permits);
-    needsGuard = digits.flag(needsGuard);
-    guardArmed = digits.flag(guardArmed);
+    needsWatchdog = digits.flag(needsWatchdog);
+    watchdogArmed = digits.flag(watchdogArmed);
     companionArmed = digits.flag(companionArmed);
     leased = digits.flag(leased);
     takenOver = digits.flag(takenOver);
@@ -120,7 +120,7 @@ final class PermitWorld implements LeaseExplorer.World<PermitWorld> {
 
   private void expire() {
     leased = false;
-    dead = hasCompanion ? companionArmed : guardArmed;
+    dead = hasCompanion ? companionArmed : watchdogArmed;
   }
 
   private void read() {
@@ -129,16 +129,16 @@ final class PermitWorld implements LeaseExplorer.World<PermitWorld> {
   }
 
   private void ofLoop(BiConsumer<String, Consumer<PermitWorld>> step) {
-    boolean told = guardArmed == needsGuard;
+    boolean told = watchdogArmed == needsWatchdog;
     if (!told && unread < MAX_UNREAD) {
       step.accept(
           "the guard is set",
           it -> {
-            it.guardArmed = needsGuard;
+            it.watchdogArmed = needsWatchdog;
             it.unread++;
           });
     }
-    if (permits && (told || flaw == Flaw.THE_PERMIT_LEAVES_BEFORE_THE_GUARD_IS_SET)) {
+    if (permits && (told || flaw == Flaw.THE_PERMIT_LEAVES_BEFORE_THE_WATCHDOG_IS_SET)) {
       step.accept(
           "the permit arrives",
           it -> {
@@ -150,7 +150,7 @@ final class PermitWorld implements LeaseExplorer.World<PermitWorld> {
           "the loop takes the permit back",
           it -> {
             it.returns = false;
-            it.needsGuard = false;
+            it.needsWatchdog = false;
           });
     } else if (told && asks && leased) {
       step.accept(
@@ -158,7 +158,7 @@ final class PermitWorld implements LeaseExplorer.World<PermitWorld> {
           it -> {
             it.asks = false;
             it.permits = true;
-            it.needsGuard = flaw != Flaw.THE_PERMIT_ARMS_NOTHING;
+            it.needsWatchdog = flaw != Flaw.THE_PERMIT_ARMS_NOTHING;
           });
     }
   }

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * companion answers {@code ack 7}. If the companion exits or does not answer in time, the
  * supervisor starts another companion and sends it the newest message.
  */
-public final class CompanionProcess implements OuterGuard {
+public final class CompanionProcess implements OuterWatchdog {
   private static final BackgroundLog LOG = new BackgroundLog(CompanionProcess.class);
 
   /**

@@ -55,7 +55,7 @@ public final class CompanionWatch {
   private final long timeoutNanos;
   private final Supplier<String> throttling;
   private long number = -1;
-  private OuterGuard.Watched watched = new OuterGuard.Watched(null, 0, false);
+  private OuterWatchdog.Watched watched = new OuterWatchdog.Watched(null, 0, false);
   private String reason = "";
 
   /** The reason that the JVM has given for halting itself; empty if the JVM has given none. */
@@ -152,7 +152,7 @@ public final class CompanionWatch {
    *     number
    * @param reason why the node demands a kill; empty if only an expiring lease would cause the kill
    */
-  public static String line(long number, OuterGuard.Watched watched, String reason) {
+  public static String line(long number, OuterWatchdog.Watched watched, String reason) {
     String incarnation = watched.incarnation();
     return String.join(
         " ",
@@ -202,7 +202,7 @@ public final class CompanionWatch {
       number = messageNumber;
       String incarnation = PipeProtocol.text(words[4]);
       watched =
-          new OuterGuard.Watched(
+          new OuterWatchdog.Watched(
               incarnation.isEmpty() ? null : incarnation,
               Long.parseLong(words[2]),
               words[3].equals(PipeProtocol.ARMED));

@@ -1,7 +1,7 @@
 package io.pacekeeper.runtime.lease;
 
 import io.pacekeeper.core.controller.Effect;
-import io.pacekeeper.runtime.companion.OuterGuard;
+import io.pacekeeper.runtime.companion.OuterWatchdog;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>See {@code docs/design/companion.md#saying-why}.
  */
 final class LastWords {
-  private static final SafeLog LOG = new SafeLog(LeaseGuard.class);
+  private static final SafeLog LOG = new SafeLog(LeaseWatchdog.class);
 
   /** How long a halt that is late already waits for the cause to be printed. */
   private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -58,7 +58,7 @@ final class LastWords {
   private final String label;
   private final String halted;
   private final String shortOfMemory;
-  private final @Nullable OuterGuard outer;
+  private final @Nullable OuterWatchdog outer;
   private final @Nullable OutputStream companion;
   private final HeapWatch heap;
   private final long wordNanos;
@@ -79,7 +79,7 @@ final class LastWords {
    */
   LastWords(
       String cluster,
-      @Nullable OuterGuard outer,
+      @Nullable OuterWatchdog outer,
       HeapWatch heap,
       long wordNanos,
       ThreadGroup group,

@@ -1,6 +1,6 @@
 /**
  * Halts the JVM before its lease ends if a resource that may run only once is still active. {@link
- * io.pacekeeper.runtime.lease.LeaseGuard} is the thread that does it.
+ * io.pacekeeper.runtime.lease.LeaseWatchdog} is the thread that does it.
  */
 @NullMarked
 @ToolApi

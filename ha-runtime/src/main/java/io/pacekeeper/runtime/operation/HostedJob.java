@@ -8,7 +8,7 @@ import io.pacekeeper.api.internal.JobHost;
 import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.runtime.lease.OperationGuard;
+import io.pacekeeper.runtime.lease.OperationWatchdog;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +24,7 @@ final class HostedJob implements JobHost {
   private final String node;
   private final String id;
   private final long token;
-  private final OperationGuard guard;
+  private final OperationWatchdog watchdog;
   private final TaskThreads threads;
   private final Observers observers;
   private final NodeCheckpoints.@Nullable Handle saved;
@@ -46,7 +46,7 @@ final class HostedJob implements JobHost {
       String node,
       String id,
       long token,
-      OperationGuard guard,
+      OperationWatchdog watchdog,
       TaskThreads threads,
       Observers observers,
       NodeCheckpoints.@Nullable Handle saved,
@@ -54,7 +54,7 @@ final class HostedJob implements JobHost {
     this.node = node;
     this.id = id;
     this.token = token;
-    this.guard = guard;
+    this.watchdog = watchdog;
     this.threads = threads;
     this.observers = observers;
     this.saved = saved;
@@ -167,13 +167,13 @@ final class HostedJob implements JobHost {
   @Override
   public Duration untilGraceInterrupts() {
     long beyond = goesOnNanos;
-    long left = beyond + guard.remainingNanos();
-    return beyond == 0 || left <= 0 || guard.isOver() ? Duration.ZERO : Duration.ofNanos(left);
+    long left = beyond + watchdog.remainingNanos();
+    return beyond == 0 || left <= 0 || watchdog.isOver() ? Duration.ZERO : Duration.ofNanos(left);
   }
 
   @Override
-  public boolean awaitGuard() throws InterruptedException {
-    return guard.awaitOuterGuardForRun();
+  public boolean awaitWatchdog() throws InterruptedException {
+    return watchdog.awaitOuterWatchdogForRun();
   }
 
   @Override

@@ -17,7 +17,7 @@ import io.pacekeeper.core.controller.Callback;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.runtime.lease.OperationGuard;
+import io.pacekeeper.runtime.lease.OperationWatchdog;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.time.Duration;
@@ -38,7 +38,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
 
   private final LogContext log;
   private final Effect.RunOperation granting;
-  private final OperationGuard guard;
+  private final OperationWatchdog watchdog;
   private final TaskThreads threads;
   private final Consumer<? super Input> mailbox;
   private final AtomicBoolean revoked = new AtomicBoolean();
@@ -64,7 +64,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   LeasedActivation(
       LogContext log,
       Effect.RunOperation granting,
-      OperationGuard guard,
+      OperationWatchdog watchdog,
       TaskThreads threads,
       ServiceTimer timer,
       Observers observers,
@@ -74,7 +74,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
     this.log = log;
     this.checkpoints = checkpoints;
     this.granting = granting;
-    this.guard = guard;
+    this.watchdog = watchdog;
     this.threads = threads;
     this.timer = new ActivationTimer(timer);
     this.mailbox = mailbox;
@@ -83,7 +83,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
             log.node(),
             granting.resource(),
             granting.token(),
-            guard,
+            watchdog,
             threads,
             observers,
             checkpoints,
@@ -131,7 +131,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   @Override
   public boolean isValid() {
     if (!revoked.get()) {
-      return guard.remainingNanos() > 0;
+      return watchdog.remainingNanos() > 0;
     }
     Runnable action = onEndTold;
     if (action != null) {
@@ -182,17 +182,17 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
 
   @Override
   public Duration remaining() {
-    return revoked.get() ? Duration.ZERO : Duration.ofNanos(Math.max(0, guard.remainingNanos()));
+    return revoked.get() ? Duration.ZERO : Duration.ofNanos(Math.max(0, watchdog.remainingNanos()));
   }
 
   @Override
   public boolean runsOnPromises() {
-    return guard.stopNanos() > 0 && !guard.mayBegin();
+    return watchdog.stopNanos() > 0 && !watchdog.mayBegin();
   }
 
   @Override
   public Duration untilForcedStop() {
-    return Duration.ofNanos(Math.max(0, guard.stopNanos()));
+    return Duration.ofNanos(Math.max(0, watchdog.stopNanos()));
   }
 
   @Override
@@ -206,7 +206,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
     if (end == null) {
       return Optional.empty();
     }
-    long budget = guard.stopNanos() > 0 ? Long.MAX_VALUE : guard.haltNanos();
+    long budget = watchdog.stopNanos() > 0 ? Long.MAX_VALUE : watchdog.haltNanos();
     return Optional.of(Duration.ofNanos(Math.max(0, Math.min(budget, end - timer().nanoTime()))));
   }
 
@@ -249,7 +249,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
 
   @Override
   public boolean isHalting() {
-    return guard.isOver();
+    return watchdog.isOver();
   }
 
   @Override
@@ -369,7 +369,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
 
   private void runActions() {
     for (Runnable action = actions.poll(); action != null; action = actions.poll()) {
-      if (guard.isOver()) {
+      if (watchdog.isOver()) {
         // The JVM is being halted, so nothing may begin.
         return;
       }

@@ -18,7 +18,7 @@ import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.runtime.external.AgentFailure;
 import io.pacekeeper.runtime.external.AgentHost;
-import io.pacekeeper.runtime.lease.OperationGuard;
+import io.pacekeeper.runtime.lease.OperationWatchdog;
 import io.pacekeeper.runtime.lease.Whereabouts;
 import io.pacekeeper.runtime.log.LogContext;
 import io.pacekeeper.runtime.log.SafeLog;
@@ -41,7 +41,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
   private static final SafeLog LOG = new SafeLog(ThreadedOperationRunner.class);
 
   private final LogContext log;
-  private final OperationGuard guard;
+  private final OperationWatchdog watchdog;
   private final TaskThreads threads;
   private final ActiveResources shown;
   private final Observers observers;
@@ -91,12 +91,12 @@ public final class ThreadedOperationRunner implements OperationRunner {
   public ThreadedOperationRunner(
       LogContext log,
       LeaseOptions lease,
-      OperationGuard guard,
+      OperationWatchdog watchdog,
       TaskThreads threads,
       ActiveResources shown,
       Observers observers) {
     this.log = log;
-    this.guard = guard;
+    this.watchdog = watchdog;
     this.threads = threads;
     this.shown = shown;
     this.observers = observers;
@@ -157,7 +157,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
     // The tasks of a promotion are tasks of the start, too, so that the stop waits for them.
     ServiceTimer timer = started == null ? threads.timer() : started.activation.timer();
     return new LeasedActivation(
-        log, granting, guard, threads, timer, observers, published, own, mailbox);
+        log, granting, watchdog, threads, timer, observers, published, own, mailbox);
   }
 
   @Override
@@ -559,20 +559,20 @@ public final class ThreadedOperationRunner implements OperationRunner {
 
   /** Waits for the companion if the resource may run only once. */
   private boolean isGuarded(Effect.RunOperation operation) throws InterruptedException {
-    return !operation.grant().exclusive() || guard.awaitOuterGuard();
+    return !operation.grant().exclusive() || watchdog.awaitOuterWatchdog();
   }
 
   /** Checks the lease. The caller must use the permission immediately. */
   private Permission permission(Effect.RunOperation operation) {
-    if (guard.isOver()) {
-      guard.halt(
+    if (watchdog.isOver()) {
+      watchdog.halt(
           "its lease was about to expire before the "
               + operation.operation().name().toLowerCase(Locale.ROOT)
               + " of "
               + operation.resource());
       return Permission.HALTED;
     }
-    return guard.allows(operation.operation()) ? Permission.GIVEN : Permission.REFUSED;
+    return watchdog.allows(operation.operation()) ? Permission.GIVEN : Permission.REFUSED;
   }
 
   private static boolean isEnd(Effect.RunOperation operation) {

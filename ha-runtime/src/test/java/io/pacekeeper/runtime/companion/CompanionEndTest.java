@@ -134,7 +134,7 @@ class CompanionEndTest {
   }
 
   /** The main class of the JVM that the test kills. */
-  static final class Jvm implements OuterGuard.Listener {
+  static final class Jvm implements OuterWatchdog.Listener {
     public static void main(String[] args) throws IOException {
       CompanionProcess companion =
           new CompanionProcess(
@@ -146,7 +146,7 @@ class CompanionEndTest {
                   new TreeMap<>(Map.of("report", args[0], CompanionLaunch.LOG, args[2]))),
               new CompanionProcess.Timeouts(TIMEOUT, TIMEOUT, CONFIRMING),
               new Jvm());
-      companion.watch(new OuterGuard.Watched("i1", 0, false));
+      companion.watch(new OuterWatchdog.Watched("i1", 0, false));
       companion.start();
       System.in.readAllBytes();
     }

@@ -43,8 +43,8 @@ class CompanionProcessTest {
   @TempDir Path folder;
   private final AtomicInteger guards = new AtomicInteger();
   private final AtomicInteger missing = new AtomicInteger();
-  private final OuterGuard.Listener listener =
-      new OuterGuard.Listener() {
+  private final OuterWatchdog.Listener listener =
+      new OuterWatchdog.Listener() {
         @Override
         public void guards() {
           guards.incrementAndGet();
@@ -112,8 +112,8 @@ class CompanionProcessTest {
         .isZero();
   }
 
-  private static OuterGuard.Watched watched(boolean armed) {
-    return new OuterGuard.Watched("i1", System.nanoTime() + Duration.ofDays(1).toNanos(), armed);
+  private static OuterWatchdog.Watched watched(boolean armed) {
+    return new OuterWatchdog.Watched("i1", System.nanoTime() + Duration.ofDays(1).toNanos(), armed);
   }
 
   @Test

@@ -189,7 +189,7 @@ class CompanionWatchTest {
   @Test
   void noReasonMakesALineTooLongForOneWriteToThePipe() {
     String line =
-        CompanionWatch.line(1, new OuterGuard.Watched("i1", 100, true), "\u20ac".repeat(10_000));
+        CompanionWatch.line(1, new OuterWatchdog.Watched("i1", 100, true), "\u20ac".repeat(10_000));
 
     // A tick could land inside a line that is longer than Linux's PIPE_BUF.
     assertThat(line).hasSizeLessThan(4096);

@@ -105,7 +105,7 @@ class KillNoticeTest {
   }
 
   /** The main class of the JVM that its companion kills. */
-  static final class Jvm implements OuterGuard.Listener {
+  static final class Jvm implements OuterWatchdog.Listener {
     public static void main(String[] args) throws Exception {
       List<String> classPath =
           List.of(System.getProperty("java.class.path").split(File.pathSeparator));
@@ -124,7 +124,7 @@ class KillNoticeTest {
         companion.kill(System.nanoTime(), "x".repeat(20 << 20));
       }
       companion.start();
-      companion.watch(new OuterGuard.Watched("i1", System.nanoTime(), true));
+      companion.watch(new OuterWatchdog.Watched("i1", System.nanoTime(), true));
       if (args[0].equals("floods")) {
         new FileOutputStream(FileDescriptor.err).write(new byte[2 << 20]);
       }

@@ -29,7 +29,7 @@ class HaltedJvmTest {
   void aLeaseThatEndsHaltsTheJvmAndSaysWhy() throws Exception {
     ChildJvm.Ended ended = run("wait");
 
-    assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ended.status()).isEqualTo(Watchdog.HALT_STATUS);
     assertThat(ended.output()).contains("cluster=shop this JVM is halted: its lease is about to");
   }
 
@@ -46,7 +46,7 @@ class HaltedJvmTest {
   void noShutdownHookRuns() throws Exception {
     ChildJvm.Ended ended = run("hook");
 
-    assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ended.status()).isEqualTo(Watchdog.HALT_STATUS);
     assertThat(ended.output()).doesNotContain("the hook ran");
   }
 
@@ -55,14 +55,14 @@ class HaltedJvmTest {
   void aShutdownHookThatHangsDoesNotHoldUpTheHalt() throws Exception {
     ChildJvm.Ended ended = run("exit");
 
-    assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ended.status()).isEqualTo(Watchdog.HALT_STATUS);
     assertThat(ended.output()).contains("the hook ran");
   }
 
   @Test
   @Tag("slow")
   void aFullPipeDoesNotHoldUpTheHalt() throws Exception {
-    assertThat(ChildJvm.runUnread(Halted.class, "flood")).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ChildJvm.runUnread(Halted.class, "flood")).isEqualTo(Watchdog.HALT_STATUS);
   }
 
   @ParameterizedTest
@@ -76,7 +76,7 @@ class HaltedJvmTest {
             folder.resolve("out"),
             new ProcessBuilder(ChildJvm.command(flags, Full.class.getName())));
 
-    assertThat(ended.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(ended.status()).isEqualTo(Watchdog.HALT_STATUS);
     assertThat(ended.output())
         .containsPattern(
             "cluster=shop this JVM is halted: its lease .*; it is short of memory: its heap is limited to \\d+ MB");
@@ -92,8 +92,8 @@ class HaltedJvmTest {
     private static volatile Object[] kept = {};
 
     public static void main(String[] args) {
-      new LeaseGuard("shop", () -> nanos, Halter.jvm(), Duration.ofSeconds(5))
-          .set(new Effect.Guard(1, 1, true, "i1"));
+      new LeaseWatchdog("shop", () -> nanos, Halter.jvm(), Duration.ofSeconds(5))
+          .set(new Effect.WatchdogDeadlines(1, 1, true, "i1"));
       // Java 17 has to enlarge the group of these threads for one more.
       while (Thread.activeCount() < 4) {
         new Thread(Full::idle).start();
@@ -124,8 +124,8 @@ class HaltedJvmTest {
   static final class Halted {
     public static void main(String[] args) throws InterruptedException {
       CountDownLatch never = new CountDownLatch(1);
-      LeaseGuard guard =
-          new LeaseGuard("shop", System::nanoTime, Halter.jvm(), Duration.ofMillis(200));
+      LeaseWatchdog watchdog =
+          new LeaseWatchdog("shop", System::nanoTime, Halter.jvm(), Duration.ofMillis(200));
       if (args[0].equals("closed")) {
         System.setErr(
             new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8));
@@ -135,7 +135,7 @@ class HaltedJvmTest {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> hang(never)));
       }
       long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LEASE_MILLIS);
-      guard.set(new Effect.Guard(end, end, true, "i1"));
+      watchdog.set(new Effect.WatchdogDeadlines(end, end, true, "i1"));
       if (args[0].equals("exit")) {
         System.exit(0);
       }

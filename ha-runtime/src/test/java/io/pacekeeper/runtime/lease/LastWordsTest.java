@@ -25,19 +25,19 @@ class LastWordsTest {
   private static final String LEASE = "its lease is about to expire and resources are still active";
 
   private final FakeClock clock = new FakeClock();
-  private final RecordingOuterGuard companion = new RecordingOuterGuard();
+  private final RecordingOuterWatchdog companion = new RecordingOuterWatchdog();
   private Duration word = LONG;
   private Consumer<Thread> starter = Thread::start;
   private String throttling = "";
   private Supplier<String> names = () -> "ledger, import";
   private Supplier<String> place = () -> " is at Ledger.flush";
 
-  private List<String> saidAfter(Consumer<LeaseGuard> cause) {
+  private List<String> saidAfter(Consumer<LeaseWatchdog> cause) {
     CompletableFuture<List<String>> said = new CompletableFuture<>();
     Halter halter = status -> said.complete(List.copyOf(companion.haltReasons));
-    try (var guard =
-        new LeaseGuard("shop", clock::nanos, halter, word, companion, false, starter)) {
-      guard.use(
+    try (var watchdog =
+        new LeaseWatchdog("shop", clock::nanos, halter, word, companion, false, starter)) {
+      watchdog.use(
           new Whereabouts() {
             @Override
             public String active() {
@@ -49,8 +49,8 @@ class LastWordsTest {
               return (resource == null ? "each" : resource) + place.get();
             }
           });
-      guard.useThrottling(() -> throttling);
-      cause.accept(guard);
+      watchdog.useThrottling(() -> throttling);
+      cause.accept(watchdog);
       assertThat(said).succeedsWithin(LONG.dividedBy(2));
       return said.join();
     }
@@ -70,13 +70,13 @@ class LastWordsTest {
     }
   }
 
-  private Effect.Guard endingIn(long millis) {
-    return new Effect.Guard(clock.in(millis), clock.in(millis), true, "i1");
+  private Effect.WatchdogDeadlines endingIn(long millis) {
+    return new Effect.WatchdogDeadlines(clock.in(millis), clock.in(millis), true, "i1");
   }
 
   @Test
   void theEndOfTheLeaseNamesWhatIsActiveAndThenSaysWhereItIs() {
-    assertThat(saidAfter(guard -> guard.set(endingIn(0))))
+    assertThat(saidAfter(watchdog -> watchdog.set(endingIn(0))))
         .containsExactly(
             LEASE,
             LEASE + "; active: ledger, import",
@@ -85,7 +85,7 @@ class LastWordsTest {
 
   @Test
   void aHaltForOneResourceLeavesTheOthersOut() {
-    assertThat(saidAfter(guard -> guard.halt(new Effect.Halt("its stop failed", "ledger"))))
+    assertThat(saidAfter(watchdog -> watchdog.halt(new Effect.Halt("its stop failed", "ledger"))))
         .endsWith("its stop failed; ledger is at Ledger.flush");
   }
 
@@ -93,7 +93,7 @@ class LastWordsTest {
   void theEndOfTheLeaseNamesACpuLimitInItsFirstLine() {
     throttling = "its CPU limit has throttled it";
 
-    assertThat(saidAfter(guard -> guard.set(endingIn(0))))
+    assertThat(saidAfter(watchdog -> watchdog.set(endingIn(0))))
         .startsWith(
             LEASE + "; its CPU limit has throttled it",
             LEASE + "; its CPU limit has throttled it; active: ledger, import");
@@ -105,9 +105,9 @@ class LastWordsTest {
 
     List<String> said =
         saidAfter(
-            guard -> {
-              guard.set(endingIn(10_000));
-              guard.halt("its stop failed");
+            watchdog -> {
+              watchdog.set(endingIn(10_000));
+              watchdog.halt("its stop failed");
             });
 
     assertThat(said).isNotEmpty().noneMatch(line -> line.contains("CPU"));
@@ -121,21 +121,24 @@ class LastWordsTest {
           throw new OutOfMemoryError("unable to create native thread");
         };
 
-    assertThat(saidAfter(guard -> guard.set(endingIn(0)))).isEmpty();
+    assertThat(saidAfter(watchdog -> watchdog.set(endingIn(0)))).isEmpty();
     assertThat(companion.kills).containsExactly(LEASE + "; its CPU limit has throttled it");
   }
 
   @Test
   void theEndOfAGraceIsNotCalledTheEndOfTheLease() {
     long lease = clock.in(-60_000);
-    Effect.Guard graced = new Effect.Guard(lease, lease, true, "i1", lease, clock.in(0));
+    Effect.WatchdogDeadlines graced =
+        new Effect.WatchdogDeadlines(lease, lease, true, "i1", lease, clock.in(0));
 
-    assertThat(saidAfter(guard -> guard.set(graced))).last().asString().contains("its grace");
+    assertThat(saidAfter(watchdog -> watchdog.set(graced))).last().asString().contains("its grace");
   }
 
   @Test
   void aFailureSaysWhereItWasThrown() {
-    assertThat(saidAfter(guard -> guard.haltAfter("it failed: ", new IllegalStateException("bug"))))
+    assertThat(
+            saidAfter(
+                watchdog -> watchdog.haltAfter("it failed: ", new IllegalStateException("bug"))))
         .first()
         .asString()
         .matches("it failed: java.lang.IllegalStateException: bug at .*LastWordsTest.java.*");
@@ -147,7 +150,7 @@ class LastWordsTest {
     place = never::join;
     word = Duration.ofMillis(500);
 
-    assertThat(saidAfter(guard -> guard.set(endingIn(0))))
+    assertThat(saidAfter(watchdog -> watchdog.set(endingIn(0))))
         .containsExactly(LEASE, LEASE + "; active: ledger, import");
     never.complete("");
   }
@@ -175,7 +178,7 @@ class LastWordsTest {
 
   @Test
   void aHaltThatIsLateTakesNoStackTrace() {
-    assertThat(saidAfter(guard -> guard.set(endingIn(-LONG.toMillis()))))
+    assertThat(saidAfter(watchdog -> watchdog.set(endingIn(-LONG.toMillis()))))
         .noneMatch(line -> line.contains("flush"));
   }
 
@@ -195,14 +198,15 @@ class LastWordsTest {
           return "ledger";
         };
 
-    assertThat(saidAfter(guard -> guard.set(endingIn(0)))).contains(LEASE + "; active: ledger");
+    assertThat(saidAfter(watchdog -> watchdog.set(endingIn(0))))
+        .contains(LEASE + "; active: ledger");
   }
 
   @Test
   void aLongReasonOfManyLinesLeavesRoomForThePlaceInOneWriteToAPipe() {
     Effect.Halt halt = new Effect.Halt("größer\n" + "€".repeat(10_000), "ledger");
 
-    String said = saidAfter(guard -> guard.halt(halt)).get(1);
+    String said = saidAfter(watchdog -> watchdog.halt(halt)).get(1);
 
     assertThat(said).startsWith("größer €€").endsWith("€; ledger is at Ledger.flush");
     assertThat(said.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(4096);
@@ -215,7 +219,7 @@ class LastWordsTest {
           throw new OutOfMemoryError("unable to create native thread");
         };
 
-    assertThat(saidAfter(guard -> guard.set(endingIn(0)))).isEmpty();
+    assertThat(saidAfter(watchdog -> watchdog.set(endingIn(0)))).isEmpty();
     assertThat(companion.kills).containsExactly(LEASE);
   }
 }

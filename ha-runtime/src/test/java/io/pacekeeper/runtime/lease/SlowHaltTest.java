@@ -141,9 +141,9 @@ class SlowHaltTest {
           var lock = Class.forName("java.lang.Shutdown").getDeclaredField("haltLock");
           lock.setAccessible(true);
           synchronized (lock.get(null)) {
-            Thread guard = new Thread(() -> halter.halt(HaltGuard.HALT_STATUS));
-            guard.start();
-            guard.join(5_000);
+            Thread watchdog = new Thread(() -> halter.halt(Watchdog.HALT_STATUS));
+            watchdog.start();
+            watchdog.join(5_000);
           }
         }
         case "threadless" -> {
@@ -154,7 +154,7 @@ class SlowHaltTest {
         }
         default -> {}
       }
-      halter.halt(HaltGuard.HALT_STATUS);
+      halter.halt(Watchdog.HALT_STATUS);
     }
 
     private static void fillHeap() {

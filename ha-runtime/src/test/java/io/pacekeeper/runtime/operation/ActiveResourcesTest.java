@@ -76,7 +76,7 @@ class ActiveResourcesTest extends OperationRunnerFixture {
   @Test
   void locateFollowsTheLeaseByTheClockAlone() throws Exception {
     ServiceLocator locator = locator();
-    guard.set(new Effect.Guard(clock.in(1_000), clock.in(2_000), false, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(1_000), clock.in(2_000), false, "i1"));
     assertThat(result(start("ledger", 7))).isNull();
     clock.advanceMillis(1_999);
     assertThat(locator.find("ledger")).hasSize(1);
@@ -84,7 +84,7 @@ class ActiveResourcesTest extends OperationRunnerFixture {
     clock.advanceMillis(1);
     assertThat(locator.find("ledger")).isEmpty();
 
-    guard.set(new Effect.Guard(clock.in(1_000), clock.in(2_000), false, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(1_000), clock.in(2_000), false, "i1"));
     assertThat(locator.find("ledger")).hasSize(1);
   }
 

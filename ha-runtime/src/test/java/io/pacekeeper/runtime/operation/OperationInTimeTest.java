@@ -8,8 +8,8 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.FakeClock;
-import io.pacekeeper.runtime.lease.HaltGuard;
-import io.pacekeeper.runtime.lease.LeaseGuard;
+import io.pacekeeper.runtime.lease.LeaseWatchdog;
+import io.pacekeeper.runtime.lease.Watchdog;
 import io.pacekeeper.runtime.log.LogContext;
 import java.time.Duration;
 import java.util.List;
@@ -22,22 +22,24 @@ import org.junit.jupiter.api.Test;
 
 class OperationInTimeTest extends OperationRunnerFixture {
   @Test
-  void pastTheLastMomentNothingBeginsAndTheGuardHalts() throws Exception {
+  void pastTheLastMomentNothingBeginsAndTheWatchdogHalts() throws Exception {
     for (Operation operation : List.of(Operation.STOP, Operation.MONITOR, Operation.START)) {
       FakeClock ownClock = new FakeClock();
       BlockingQueue<Integer> ownHalts = new LinkedBlockingQueue<>();
-      LeaseGuard ownGuard = new LeaseGuard("own", ownClock::nanos, ownHalts::add, Duration.ZERO);
+      LeaseWatchdog ownWatchdog =
+          new LeaseWatchdog("own", ownClock::nanos, ownHalts::add, Duration.ZERO);
       ThreadedOperationRunner own =
           new ThreadedOperationRunner(
               new LogContext("own", "node1"),
               LEASE,
-              ownGuard,
+              ownWatchdog,
               threads,
               new ActiveResources(() -> {}),
               new Observers());
       ScriptedAgent agent = new ScriptedAgent();
       own.add(Resource.of("r", () -> agent).build());
-      ownGuard.set(new Effect.Guard(ownClock.in(9_000), ownClock.in(2_000), true, "i1"));
+      ownWatchdog.set(
+          new Effect.WatchdogDeadlines(ownClock.in(9_000), ownClock.in(2_000), true, "i1"));
       if (operation != Operation.START) {
         own.run(operation(Operation.START, "r", 7), mailbox::add);
         assertThat(mailbox.poll(10, TimeUnit.SECONDS)).isInstanceOf(Input.OperationReturned.class);
@@ -47,7 +49,7 @@ class OperationInTimeTest extends OperationRunnerFixture {
 
       own.run(operation(operation, "r", 7), mailbox::add);
 
-      assertThat(ownHalts.poll(10, TimeUnit.SECONDS)).isEqualTo(HaltGuard.HALT_STATUS);
+      assertThat(ownHalts.poll(10, TimeUnit.SECONDS)).isEqualTo(Watchdog.HALT_STATUS);
       await().during(Duration.ofMillis(100)).until(mailbox::isEmpty);
       assertThat(agent.calls).hasSize(before);
     }

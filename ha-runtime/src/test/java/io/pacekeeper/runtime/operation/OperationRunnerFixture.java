@@ -10,7 +10,7 @@ import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.runtime.FakeClock;
 import io.pacekeeper.runtime.Fixtures;
-import io.pacekeeper.runtime.lease.LeaseGuard;
+import io.pacekeeper.runtime.lease.LeaseWatchdog;
 import io.pacekeeper.runtime.log.LogContext;
 import java.time.Duration;
 import java.util.List;
@@ -30,7 +30,7 @@ abstract class OperationRunnerFixture {
 
   final FakeClock clock = new FakeClock();
   final BlockingQueue<Integer> halts = new LinkedBlockingQueue<>();
-  final LeaseGuard guard = new LeaseGuard("shop", clock::nanos, halts::add, Duration.ZERO);
+  final LeaseWatchdog watchdog = new LeaseWatchdog("shop", clock::nanos, halts::add, Duration.ZERO);
   final OperationThreads threads = new OperationThreads("shop", LIMIT, Duration.ofMillis(100));
 
   /** How often the listeners' thread was woken. */
@@ -40,14 +40,14 @@ abstract class OperationRunnerFixture {
   final Observers observers = new Observers();
   final ThreadedOperationRunner runner =
       new ThreadedOperationRunner(
-          new LogContext("shop", "node1"), LEASE, guard, threads, active, observers);
+          new LogContext("shop", "node1"), LEASE, watchdog, threads, active, observers);
   final BlockingQueue<Input> mailbox = new LinkedBlockingQueue<>();
   final List<ScriptedAgent> agents = new CopyOnWriteArrayList<>();
   private long nextId;
 
   @BeforeEach
   void hold() {
-    guard.set(new Effect.Guard(clock.in(1_000), clock.in(2_000), true, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(1_000), clock.in(2_000), true, "i1"));
     runner.add(resource("ledger"));
   }
 
@@ -55,7 +55,7 @@ abstract class OperationRunnerFixture {
   void close() {
     agents.forEach(agent -> agent.blocked.countDown());
     threads.close();
-    guard.close();
+    watchdog.close();
   }
 
   Effect.RunOperation operation(Operation operation, Role role, long token) {

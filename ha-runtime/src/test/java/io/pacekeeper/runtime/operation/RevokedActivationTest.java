@@ -51,7 +51,7 @@ class RevokedActivationTest extends OperationRunnerFixture {
         new LeasedActivation(
             new LogContext("shop", "node1"),
             start("ledger", 7),
-            guard,
+            watchdog,
             threads,
             threads.timer(),
             new Observers(),

@@ -10,8 +10,8 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.runtime.lease.LeaseGuard;
-import io.pacekeeper.runtime.lease.RecordingOuterGuard;
+import io.pacekeeper.runtime.lease.LeaseWatchdog;
+import io.pacekeeper.runtime.lease.RecordingOuterWatchdog;
 import io.pacekeeper.runtime.log.LogContext;
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +41,7 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
             hour));
     assertThat(activation.stopTimeLeft().orElseThrow()).isBetween(hour.minusMinutes(5), hour);
 
-    guard.set(new Effect.Guard(clock.in(0), clock.in(2_000), true, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(0), clock.in(2_000), true, "i1"));
     assertThat(activation.stopTimeLeft()).contains(Duration.ofSeconds(2));
   }
 
@@ -111,11 +111,11 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
   }
 
   @Test
-  void nothingStartsBeforeTheGuardOutsideAnswersWhereOneIsRequired() throws Exception {
-    RecordingOuterGuard outer = new RecordingOuterGuard();
-    try (LeaseGuard both =
-        new LeaseGuard("shop", clock::nanos, halts::add, Duration.ZERO, outer, true)) {
-      both.set(new Effect.Guard(clock.in(1_000), clock.in(2_000), true, "i1"));
+  void nothingStartsBeforeTheOuterWatchdogAnswersWhereOneIsRequired() throws Exception {
+    RecordingOuterWatchdog outer = new RecordingOuterWatchdog();
+    try (LeaseWatchdog both =
+        new LeaseWatchdog("shop", clock::nanos, halts::add, Duration.ZERO, outer, true)) {
+      both.set(new Effect.WatchdogDeadlines(clock.in(1_000), clock.in(2_000), true, "i1"));
       ThreadedOperationRunner guarded =
           new ThreadedOperationRunner(
               new LogContext("shop", "node1"),
@@ -140,11 +140,11 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
   }
 
   @Test
-  void nothingIsPromotedBeforeTheGuardOutsideAnswersWhereOneIsRequired() throws Exception {
-    RecordingOuterGuard outer = new RecordingOuterGuard();
-    try (LeaseGuard both =
-        new LeaseGuard("shop", clock::nanos, halts::add, Duration.ZERO, outer, true)) {
-      both.set(new Effect.Guard(clock.in(1_000), clock.in(2_000), true, "i1"));
+  void nothingIsPromotedBeforeTheOuterWatchdogAnswersWhereOneIsRequired() throws Exception {
+    RecordingOuterWatchdog outer = new RecordingOuterWatchdog();
+    try (LeaseWatchdog both =
+        new LeaseWatchdog("shop", clock::nanos, halts::add, Duration.ZERO, outer, true)) {
+      both.set(new Effect.WatchdogDeadlines(clock.in(1_000), clock.in(2_000), true, "i1"));
       ThreadedOperationRunner guarded =
           new ThreadedOperationRunner(
               new LogContext("shop", "node1"),
@@ -320,8 +320,8 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
   void promisesAllowAMonitorButNoStart() throws Exception {
     runner.add(resource("mailer"));
     assertThat(result(start("ledger", 7))).isNull();
-    guard.set(
-        new Effect.Guard(
+    watchdog.set(
+        new Effect.WatchdogDeadlines(
             clock.in(-1),
             clock.in(2_000),
             /* armed= */ true,
@@ -331,7 +331,7 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
 
     assertThat(result(monitor("ledger", 7))).isNull();
     assertThat(answer(start("mailer", 8))).isInstanceOf(Input.OperationRefused.class);
-    assertThat(guard.allows(Operation.PROMOTE)).isFalse();
+    assertThat(watchdog.allows(Operation.PROMOTE)).isFalse();
     assertThat(active.find("ledger").orElseThrow().untilForcedStop()).hasSeconds(1);
     clock.advanceMillis(1_000);
     assertThat(answer(monitor("ledger", 7))).isInstanceOf(Input.OperationRefused.class);

@@ -73,7 +73,7 @@ final class TestMembership extends AbstractMembership {
   private final PeerNetwork.Port port;
   private final ServiceThreads threads;
   private final World world;
-  private final LifeGuard guard;
+  private final TestWatchdog watchdog;
   private final ThreadedOperationRunner operations;
   private final Controller controller;
   private final NodeLoop loop;
@@ -111,12 +111,12 @@ final class TestMembership extends AbstractMembership {
     this.threads = threads;
     threads.follow(world, timeline);
     this.world = world;
-    this.guard = new LifeGuard(world, this::halted);
+    this.watchdog = new TestWatchdog(world, this::halted);
     this.operations =
         new ThreadedOperationRunner(
             new LogContext(setup.cluster(), node),
             setup.options().lease(),
-            guard,
+            watchdog,
             threads,
             active,
             observers);
@@ -140,7 +140,7 @@ final class TestMembership extends AbstractMembership {
                 link.layer(),
                 new WaitingRunner(),
                 new DeviceCaller(setup.fencing().devices(), threads, world, surroundings),
-                guard,
+                watchdog,
                 () -> new Input.Measured(0, 0),
                 (request, mailbox) ->
                     mailbox.accept(DecisionRequests.answer(request, Scheduler::schedule)),
@@ -149,7 +149,7 @@ final class TestMembership extends AbstractMembership {
                 locator::update,
                 knowledge ->
                     known =
-                        new LocalView(knowledge, guard::remainingNanos, world.clock()::nanoTime),
+                        new LocalView(knowledge, watchdog::remainingNanos, world.clock()::nanoTime),
                 this::finished,
                 port),
             world.clock(),
@@ -290,13 +290,13 @@ final class TestMembership extends AbstractMembership {
     if (!isOver() && !timeline.isPaused()) {
       timeline.pause();
       link.pause();
-      world.timeline().after(Math.max(0, guard.remainingNanos()), this::outliveLease);
+      world.timeline().after(Math.max(0, watchdog.remainingNanos()), this::outliveLease);
     }
   }
 
   /** Its idle jobs may start elsewhere although it is not killed, and begin no further run here. */
   private void outliveLease() {
-    if (timeline.isPaused() && guard.remainingNanos() <= 0) {
+    if (timeline.isPaused() && watchdog.remainingNanos() <= 0) {
       running().stream().filter(WatchedAgent::isJobWithoutGrace).forEach(WatchedAgent::die);
     }
   }
@@ -314,7 +314,7 @@ final class TestMembership extends AbstractMembership {
       surroundings.record().say(node + ": " + reason);
       timeline.end();
       link.abandon();
-      guard.end();
+      watchdog.end();
       // First, or a thread could be found working while its service is not active any more.
       threads.kill();
       running().forEach(WatchedAgent::die);
@@ -415,7 +415,7 @@ final class TestMembership extends AbstractMembership {
         GOODBYE_NANOS,
         () -> {
           timeline.end();
-          guard.end();
+          watchdog.end();
           end();
         });
   }

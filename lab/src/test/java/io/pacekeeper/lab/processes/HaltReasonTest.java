@@ -12,7 +12,7 @@ import io.pacekeeper.cli.Pk;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.PostgresServer;
-import io.pacekeeper.runtime.lease.HaltGuard;
+import io.pacekeeper.runtime.lease.Watchdog;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -55,7 +55,7 @@ class HaltReasonTest {
 
     Told told = run(store, "hang");
 
-    assertThat(told.status()).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(told.status()).isEqualTo(Watchdog.HALT_STATUS);
     assertThat(told.output())
         .contains("cluster=shop this JVM is halted: " + cause, place)
         .doesNotContain("Pacekeeper has halted this JVM");

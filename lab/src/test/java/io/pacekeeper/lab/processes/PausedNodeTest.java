@@ -6,7 +6,7 @@ import io.pacekeeper.api.Companion;
 import io.pacekeeper.lab.evidence.EvidenceLine;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
 import io.pacekeeper.lab.processes.EvidenceCluster.Shape;
-import io.pacekeeper.runtime.lease.HaltGuard;
+import io.pacekeeper.runtime.lease.Watchdog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ class PausedNodeTest {
         .as("what %s began after SIGCONT; it has ended by itself: %s", victim, ended)
         .hasSizeLessThan(2);
     assertThat(ended).as("%s has ended by itself", victim).isTrue();
-    assertThat(process.exitValue()).as(cluster.output(victim)).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(process.exitValue()).as(cluster.output(victim)).isEqualTo(Watchdog.HALT_STATUS);
     return new Resumed((gone - continued) / 1000, begun.size());
   }
 

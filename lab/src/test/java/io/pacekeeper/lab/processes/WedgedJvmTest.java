@@ -11,7 +11,7 @@ import io.pacekeeper.lab.evidence.EvidenceCheck.Activation;
 import io.pacekeeper.lab.evidence.EvidenceLine;
 import io.pacekeeper.lab.evidence.EvidenceLine.Event;
 import io.pacekeeper.lab.processes.EvidenceCluster.Shape;
-import io.pacekeeper.runtime.lease.HaltGuard;
+import io.pacekeeper.runtime.lease.Watchdog;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -119,7 +119,7 @@ class WedgedJvmTest {
   }
 
   @Test
-  void aNodeWithoutACompanionWhoseControllerDoesNotRunIsHaltedByItsGuard() throws Exception {
+  void aNodeWithoutACompanionWhoseControllerDoesNotRunIsHaltedByItsWatchdog() throws Exception {
     String victim = "node4";
     cluster.joinWith(victim, "--companion", "off");
     EvidenceCluster.patiently().until(() -> cluster.active().containsKey(victim));
@@ -128,7 +128,7 @@ class WedgedJvmTest {
       long since = System.nanoTime();
       debugger.suspend(CONTROLLER);
       awaitElsewhere("controller, lease only", victim, since, SHAPE.leaseAndMargin());
-      assertThat(cluster.process(victim).exitValue()).isEqualTo(HaltGuard.HALT_STATUS);
+      assertThat(cluster.process(victim).exitValue()).isEqualTo(Watchdog.HALT_STATUS);
     }
   }
 
@@ -220,7 +220,7 @@ class WedgedJvmTest {
     boolean ended = process.waitFor(within.toMillis(), TimeUnit.MILLISECONDS);
     long gone = System.nanoTime();
     assertThat(ended).as("%s has ended within %s", victim, within).isTrue();
-    assertThat(process.exitValue()).as(cluster.output(victim)).isIn(HaltGuard.HALT_STATUS, KILLED);
+    assertThat(process.exitValue()).as(cluster.output(victim)).isIn(Watchdog.HALT_STATUS, KILLED);
     long last = lines(victim).stream().mapToLong(EvidenceLine::nanos).max().orElseThrow();
     long death = Math.max(last, gone - SEEN_LATE.toNanos());
     cluster.note(victim, death);

@@ -64,7 +64,7 @@ public final class MemoryCluster {
           Effect.Fence.class,
           Effect.UseDevices.class,
           Effect.Prove.class,
-          Effect.Guard.class,
+          Effect.WatchdogDeadlines.class,
           Effect.UsePeers.class,
           Effect.ToPeer.class,
           Effect.Publish.class,

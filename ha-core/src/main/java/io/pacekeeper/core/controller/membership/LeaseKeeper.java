@@ -81,7 +81,7 @@ public final class LeaseKeeper {
   private boolean sparesIdleJobs = true;
 
   private long renewAtNanos;
-  private Effect.@Nullable Guard guard;
+  private Effect.@Nullable WatchdogDeadlines deadlines;
 
   public LeaseKeeper(
       NodeIdentity self,
@@ -400,14 +400,14 @@ public final class LeaseKeeper {
       sparesIdleJobs = documents.isLeaseEnough();
     }
     HeldLease lease = lifecycle.lease();
-    Effect.Guard told = guard;
-    Effect.Guard next;
+    Effect.WatchdogDeadlines told = deadlines;
+    Effect.WatchdogDeadlines next;
     if (lease == null) {
       if (told == null) {
         return; // A guard that was told nothing forbids everything.
       }
       long never = told.killAtNanos() - Long.MAX_VALUE / 2;
-      next = new Effect.Guard(never, told.killAtNanos(), isArmed(), null);
+      next = new Effect.WatchdogDeadlines(never, told.killAtNanos(), isArmed(), null);
     } else {
       long killAt = killAtNanos();
       long grace = services.shortestGraceNanos(this::stricter, sparesIdleJobs);
@@ -417,7 +417,7 @@ public final class LeaseKeeper {
       long beginUntil = mayBegin ? lifecycle.beginUntilNanos() : never;
       long stopAt = mayBegin ? lifecycle.stopAtNanos() : never;
       next =
-          new Effect.Guard(
+          new Effect.WatchdogDeadlines(
               beginUntil,
               killAt,
               armed,
@@ -425,8 +425,8 @@ public final class LeaseKeeper {
               stopAt,
               armed ? killAt + grace : killAt);
     }
-    if (!next.equals(guard)) {
-      guard = next;
+    if (!next.equals(deadlines)) {
+      deadlines = next;
       out.add(next);
     }
   }

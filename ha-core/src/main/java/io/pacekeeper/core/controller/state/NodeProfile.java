@@ -64,7 +64,7 @@ public final class NodeProfile {
       withdraw(gone.resource());
     } else if (input instanceof Input.EligibilityChanged changed) {
       obstacle = changed.obstacle();
-    } else if (input instanceof Input.GuardChanged changed) {
+    } else if (input instanceof Input.CompanionChanged changed) {
       unguarded = changed.unguarded();
     } else if (input instanceof Input.DeviceUnreliable news) {
       unreliableDevices.put(news.device(), news.reason());

@@ -80,7 +80,7 @@ class EveryInputTest {
           new Input.JobTurnedOff("report"),
           new Input.ResourceRemoved("mail"),
           new Input.EligibilityChanged(null),
-          new Input.GuardChanged(""),
+          new Input.CompanionChanged(""),
           new Input.ProcessesEnded(Set.of("earlier")),
           new Input.LeaveRequested("the application ends"),
           new Input.Measured(1, 2),

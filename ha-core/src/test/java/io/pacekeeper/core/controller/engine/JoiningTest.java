@@ -61,8 +61,8 @@ class JoiningTest {
   }
 
   private static boolean guards(Node node, long nanos) {
-    Effect.Guard guard = node.guard;
-    return guard != null && guard.killAtNanos() - nanos > 0;
+    Effect.WatchdogDeadlines watchdog = node.watchdog;
+    return watchdog != null && watchdog.killAtNanos() - nanos > 0;
   }
 
   @Test

@@ -174,10 +174,10 @@ class LeavingTest {
     pass(1000);
     assertThat(node.active).isEmpty();
     assertThat(node.finished).isNull();
-    Effect.Guard guard = node.guard;
-    assertThat(guard).isNotNull();
-    assertThat(guard.armed()).isFalse();
-    assertThat(guard.beginUntilNanos()).isLessThan(cluster.nanos);
+    Effect.WatchdogDeadlines watchdog = node.watchdog;
+    assertThat(watchdog).isNotNull();
+    assertThat(watchdog.armed()).isFalse();
+    assertThat(watchdog.beginUntilNanos()).isLessThan(cluster.nanos);
     node.fate = transaction -> Fate.DONE;
     pass(1000);
     isReleased(node);

@@ -109,7 +109,7 @@ class LocateTest {
   void knownLocationsHoldUntilTheLeaseEndsAndAgainWhenTheNodeIsBack() {
     Node client = start(LEADER);
     pass(30_000);
-    assertThat(client.directory.untilNanos()).isEqualTo(client.guard.beginUntilNanos());
+    assertThat(client.directory.untilNanos()).isEqualTo(client.watchdog.beginUntilNanos());
 
     client.disconnect();
     pass(15_000);

@@ -63,8 +63,8 @@ class NodeLeaseTest {
         State.HELD, incarnation, SoloNode.LEASE.length(), SoloNode.LEASE.margin());
   }
 
-  private Effect.Guard guard(long untilNanos, boolean armed) {
-    return new Effect.Guard(
+  private Effect.WatchdogDeadlines watchdog(long untilNanos, boolean armed) {
+    return new Effect.WatchdogDeadlines(
         untilNanos - SoloNode.LEASE.stopBudget().toNanos() - SoloNode.LEASE.killBudget().toNanos(),
         untilNanos - SoloNode.LEASE.killBudget().toNanos(),
         armed,
@@ -93,8 +93,8 @@ class NodeLeaseTest {
     assertThat(renewal.transaction().steps()).containsExactly(new Transaction.Set(LEASE, 0, held));
     long sent = node.nanos;
     node.pass(400);
-    assertThat(only(Effect.Guard.class, node.committed(renewal)))
-        .containsExactly(guard(until(sent), false));
+    assertThat(only(Effect.WatchdogDeadlines.class, node.committed(renewal)))
+        .containsExactly(watchdog(until(sent), false));
     node.pass(600);
     assertThat(commit(node.tick()).transaction().steps())
         .containsExactly(new Transaction.Set(LEASE, 1, held));
@@ -113,7 +113,7 @@ class NodeLeaseTest {
     node.pass(700);
     Effect.Commit renewal = commit(node.tick());
     List<Effect> effects = node.tell(new Input.Conflicted(renewal.request(), LEASE));
-    assertThat(only(Effect.Guard.class, effects)).isEmpty();
+    assertThat(only(Effect.WatchdogDeadlines.class, effects)).isEmpty();
     assertThat(effects).contains(new Effect.Refresh(Set.of(LEASE)));
     node.pass(1000);
     assertThat(only(Effect.Commit.class, node.tick())).isEmpty();
@@ -124,19 +124,22 @@ class NodeLeaseTest {
   @Test
   void readingTheLeaseExtendsNothing() {
     node.pass(100);
-    assertThat(only(Effect.Guard.class, node.tell(new Input.Changed(node.put(LEASE, 1, held)))))
+    assertThat(
+            only(
+                Effect.WatchdogDeadlines.class,
+                node.tell(new Input.Changed(node.put(LEASE, 1, held)))))
         .isEmpty();
   }
 
   @Test
-  void theGuardIsArmedWhileSomethingMayBeActiveAndNotLonger() {
+  void theWatchdogIsArmedWhileSomethingMayBeActiveAndNotLonger() {
     List<Effect> effects = start();
     assertThat(effects)
         .contains(
-            guard(until(joinedNanos), true),
+            watchdog(until(joinedNanos), true),
             Fixtures.runOperation(1, Operation.START, "a", TOKEN, "go"));
     node.tell(new Input.OperationReturned(1, null));
-    assertThat(only(Effect.Guard.class, node.pass(4850).tick())).isEmpty();
+    assertThat(only(Effect.WatchdogDeadlines.class, node.pass(4850).tick())).isEmpty();
     List<Effect> stopping = node.pass(50).tick();
     assertThat(stopping)
         .contains(
@@ -150,9 +153,9 @@ class NodeLeaseTest {
                 "a",
                 TOKEN,
                 "its lease is about to end and could not be renewed"));
-    assertThat(only(Effect.Guard.class, stopping)).isEmpty();
+    assertThat(only(Effect.WatchdogDeadlines.class, stopping)).isEmpty();
     assertThat(node.tell(new Input.OperationReturned(2, null)))
-        .contains(guard(until(joinedNanos), false));
+        .contains(watchdog(until(joinedNanos), false));
   }
 
   @Test
@@ -180,13 +183,13 @@ class NodeLeaseTest {
         .contains(
             new Effect.Publish(new ClusterEvent.LeaseEnding("n1", "its lease was taken away")),
             Fixtures.runOperation(2, Operation.STOP, "a", TOKEN, "its lease was taken away"));
-    Effect.Guard guard = only(Effect.Guard.class, lost).get(0);
-    assertThat(guard.armed()).isTrue();
-    assertThat(guard.beginUntilNanos()).isLessThan(node.nanos);
-    assertThat(guard.killAtNanos()).isEqualTo(guard(until(joinedNanos), true).killAtNanos());
+    Effect.WatchdogDeadlines watchdog = only(Effect.WatchdogDeadlines.class, lost).get(0);
+    assertThat(watchdog.armed()).isTrue();
+    assertThat(watchdog.beginUntilNanos()).isLessThan(node.nanos);
+    assertThat(watchdog.killAtNanos()).isEqualTo(watchdog(until(joinedNanos), true).killAtNanos());
     List<Effect> stopped = node.tell(new Input.OperationReturned(2, null));
-    assertThat(only(Effect.Guard.class, stopped))
-        .extracting(Effect.Guard::armed)
+    assertThat(only(Effect.WatchdogDeadlines.class, stopped))
+        .extracting(Effect.WatchdogDeadlines::armed)
         .containsExactly(false);
     Effect.Commit join = commit(node.answer(stopped));
     Transaction.Set taking = (Transaction.Set) join.transaction().steps().get(0);
@@ -205,8 +208,8 @@ class NodeLeaseTest {
     assertThat(effects)
         .contains(
             new Effect.Publish(new ClusterEvent.LeaseEnding("n1", "its lease was taken away")));
-    assertThat(only(Effect.Guard.class, effects))
-        .allMatch(guard -> guard.beginUntilNanos() - node.nanos < 0 && !guard.armed());
+    assertThat(only(Effect.WatchdogDeadlines.class, effects))
+        .allMatch(watchdog -> watchdog.beginUntilNanos() - node.nanos < 0 && !watchdog.armed());
   }
 
   /** The DC's lease does not move; this node is the first candidate. */

@@ -72,7 +72,7 @@ class OutageOnPromisesTest {
     peers.pass(10);
 
     assertThat(calls).hasSizeGreaterThanOrEqualTo(3).containsOnly(Operation.MONITOR);
-    assertThat(node.guard.beginUntilNanos())
+    assertThat(node.watchdog.beginUntilNanos())
         .as("the last moment for a start")
         .isLessThan(peers.cluster.nanos);
 
@@ -122,7 +122,7 @@ class OutageOnPromisesTest {
     peers.pass(3.1);
     String n1 = peers.cluster.lease("n1").incarnation();
     List<PeerMessage> late = List.copyOf(peers.sent);
-    long killAt = peers.node("n1").guard.killAtNanos();
+    long killAt = peers.node("n1").watchdog.killAtNanos();
     peers.sent.clear();
 
     late.forEach(
@@ -130,7 +130,7 @@ class OutageOnPromisesTest {
             peers.node("n1").tell(new Input.FromPeer(ask.from().equals(n1) ? ask.answer() : ask)));
     peers.pass(1);
 
-    assertThat(peers.node("n1").guard.killAtNanos())
+    assertThat(peers.node("n1").watchdog.killAtNanos())
         .as("no promise revives the right")
         .isEqualTo(killAt);
     assertThat(peers.sent).isEmpty();

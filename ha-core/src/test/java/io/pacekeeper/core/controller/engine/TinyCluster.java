@@ -102,7 +102,7 @@ final class TinyCluster {
     final ArrayDeque<Effect.Decide> undecided = new ArrayDeque<>();
     final List<FencingCall> fences = new ArrayList<>();
     Effect.@Nullable Interest interest;
-    Effect.@Nullable Guard guard;
+    Effect.@Nullable WatchdogDeadlines watchdog;
     Effect.Located directory = new Effect.Located(List.of());
     Effect.@Nullable Known known;
     @Nullable String finished;
@@ -161,8 +161,8 @@ final class TinyCluster {
     }
 
     /** The guard halts the process if what may run once may be active when the lease ends. */
-    private void guard() {
-      Effect.Guard deadlines = guard;
+    private void watchdog() {
+      Effect.WatchdogDeadlines deadlines = watchdog;
       if (!dead && deadlines != null && deadlines.armed() && nanos - deadlines.killAtNanos() >= 0) {
         halted = "its lease ended";
         kill();
@@ -260,8 +260,8 @@ final class TinyCluster {
         tell(new Input.Measured(heap, -1));
       } else if (effect instanceof Effect.Fence fence) {
         fences.add(fence.call());
-      } else if (effect instanceof Effect.Guard deadlines) {
-        guard = deadlines;
+      } else if (effect instanceof Effect.WatchdogDeadlines deadlines) {
+        watchdog = deadlines;
       } else if (effect instanceof Effect.Publish publish) {
         events.add(publish.event());
       } else if (effect instanceof Effect.Located found) {
@@ -457,7 +457,7 @@ final class TinyCluster {
     settle();
     while (nanos < until) {
       nanos += Math.min(50_000_000L, until - nanos);
-      nodes.values().forEach(Node::guard);
+      nodes.values().forEach(Node::watchdog);
       settle();
     }
   }

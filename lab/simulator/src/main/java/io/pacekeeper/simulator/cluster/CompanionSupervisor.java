@@ -5,7 +5,7 @@ import io.pacekeeper.api.Companion;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.companion.CompanionProcess;
 import io.pacekeeper.runtime.companion.CompanionWatch;
-import io.pacekeeper.runtime.companion.OuterGuard;
+import io.pacekeeper.runtime.companion.OuterWatchdog;
 import io.pacekeeper.testkit.time.ProcessTimeline;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ public final class CompanionSupervisor {
   private final SeededRandom random;
   private final CompanionProcess.Timeouts timeouts;
   private final Companion mode;
-  private OuterGuard.Watched watched = new OuterGuard.Watched(null, 0, false);
+  private OuterWatchdog.Watched watched = new OuterWatchdog.Watched(null, 0, false);
   private String reason = "";
   private @Nullable SimulatedCompanion companion;
   private boolean ready;
@@ -52,7 +52,7 @@ public final class CompanionSupervisor {
 
   /** Has a companion started, if there is to be one. */
   void start() {
-    jvm.post(new Input.GuardChanged(NodeDetails.COMPANION_STARTING));
+    jvm.post(new Input.CompanionChanged(NodeDetails.COMPANION_STARTING));
     if (mode != Companion.OFF) {
       if (mode == Companion.REQUIRED) {
         jvm.post(new Input.EligibilityChanged(WITHOUT));
@@ -68,7 +68,7 @@ public final class CompanionSupervisor {
   }
 
   /** Takes what is to be guarded from now on. */
-  void watch(OuterGuard.Watched newest) {
+  void watch(OuterWatchdog.Watched newest) {
     if (reason.isEmpty()) {
       watched = newest;
       say();
@@ -78,7 +78,7 @@ public final class CompanionSupervisor {
   /** Has the JVM killed at this time of its clock. */
   void kill(long atNanos, String why) {
     if (reason.isEmpty()) {
-      watched = new OuterGuard.Watched(watched.incarnation(), atNanos, true);
+      watched = new OuterWatchdog.Watched(watched.incarnation(), atNanos, true);
       reason = why;
       say();
     }
@@ -202,10 +202,10 @@ public final class CompanionSupervisor {
     boolean missing = timeline.nanos() - guardedUntil >= timeouts.missing().toNanos();
     if (guarded && !told) {
       told = true;
-      jvm.post(new Input.GuardChanged(""));
+      jvm.post(new Input.CompanionChanged(""));
     } else if (!guarded && missing && told) {
       told = false;
-      jvm.post(new Input.GuardChanged(NOT_YET));
+      jvm.post(new Input.CompanionChanged(NOT_YET));
     } else {
       return;
     }

@@ -45,7 +45,7 @@ public final class SimulatedOperations implements OperationRunner {
 
   private final String process;
   private final ProcessTimeline timeline;
-  private final SimulatedGuard guard;
+  private final SimulatedWatchdog watchdog;
   private final BooleanSupplier permitted;
   private final ServiceBehaviour behaviour;
   private final FencedDatabase ledger;
@@ -61,7 +61,7 @@ public final class SimulatedOperations implements OperationRunner {
   SimulatedOperations(
       String process,
       ProcessTimeline timeline,
-      SimulatedGuard guard,
+      SimulatedWatchdog watchdog,
       BooleanSupplier permitted,
       ServiceBehaviour behaviour,
       FencedDatabase ledger,
@@ -70,7 +70,7 @@ public final class SimulatedOperations implements OperationRunner {
       Consumer<? super Happening> history) {
     this.process = process;
     this.timeline = timeline;
-    this.guard = guard;
+    this.watchdog = watchdog;
     this.permitted = permitted;
     this.behaviour = behaviour;
     this.ledger = ledger;
@@ -184,11 +184,11 @@ public final class SimulatedOperations implements OperationRunner {
 
   private void begin(Call call) {
     Effect.RunOperation effect = call.effect;
-    if (guard.isOver()) {
-      guard.look();
+    if (watchdog.isOver()) {
+      watchdog.look();
       return;
     }
-    if (call.givenUp || !guard.permits(effect.operation())) {
+    if (call.givenUp || !watchdog.permits(effect.operation())) {
       answer(call, new Input.OperationRefused(effect.id()));
       return;
     }

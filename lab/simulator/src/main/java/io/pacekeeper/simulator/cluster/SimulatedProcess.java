@@ -32,7 +32,7 @@ public final class SimulatedProcess {
   private final ProcessTimeline timeline;
   private final SeededRandom random;
   private final StoreClient layer;
-  private final SimulatedGuard guard;
+  private final SimulatedWatchdog watchdog;
   private final CompanionSupervisor companionSupervisor;
   private final SimulatedOperations operations;
   private final SimulatedCheckpoints checkpoints;
@@ -58,15 +58,15 @@ public final class SimulatedProcess {
     ControllerOptions options = cluster.controller(this.node, number, this::draw);
     this.companionSupervisor = new CompanionSupervisor(cluster, this, timeline);
     long killBudget = options.lease().killBudget().toNanos();
-    this.guard =
-        new SimulatedGuard(timeline, clock, random, killBudget, companionSupervisor, this::end);
+    this.watchdog =
+        new SimulatedWatchdog(timeline, clock, random, killBudget, companionSupervisor, this::end);
     this.checkpoints =
         new SimulatedCheckpoints(cluster, name, timeline, input -> loop().post(input));
     this.operations =
         new SimulatedOperations(
             name,
             timeline,
-            guard,
+            watchdog,
             companionSupervisor::permits,
             cluster.behaviour(),
             cluster.ledger(),
@@ -81,14 +81,18 @@ public final class SimulatedProcess {
                 layer,
                 cluster.runnerOf(this),
                 new SimulatedFencer(
-                    name, timeline, clock, () -> guard.permits(Operation.START), cluster.devices()),
-                guard,
+                    name,
+                    timeline,
+                    clock,
+                    () -> watchdog.permits(Operation.START),
+                    cluster.devices()),
+                watchdog,
                 node::measure,
                 (request, mailbox) -> cluster.scheduler().decide(request, timeline, mailbox),
                 event -> cluster.happen(new Happening.Told(name, event)),
                 (run, took) -> scheduled(run),
                 found -> located = found,
-                known -> view = new LocalView(known, guard::remainingNanos, clock::nanoTime),
+                known -> view = new LocalView(known, watchdog::remainingNanos, clock::nanoTime),
                 this::finished,
                 port),
             clock,
@@ -133,17 +137,17 @@ public final class SimulatedProcess {
 
   /** Returns the time until the node stops everything for want of a lease. */
   public Duration untilForcedStop() {
-    return Duration.ofNanos(Math.max(0, guard.stopNanos()));
+    return Duration.ofNanos(Math.max(0, watchdog.stopNanos()));
   }
 
   /** Returns the time until the permissions of its services end; negative after that. */
   public Duration remaining() {
-    return Duration.ofNanos(guard.remainingNanos());
+    return Duration.ofNanos(watchdog.remainingNanos());
   }
 
   /** Returns whether only the promises of its peers keep it from stopping everything. */
   public boolean runsOnPromises() {
-    return guard.stopNanos() > 0 && !guard.permits(Operation.START);
+    return watchdog.stopNanos() > 0 && !watchdog.permits(Operation.START);
   }
 
   public SkewedClock clock() {
@@ -198,12 +202,12 @@ public final class SimulatedProcess {
 
   /** Returns whether what it runs can act; see {@code World.canAct}. */
   boolean canAct() {
-    return isAlive() && !(isPaused() && guard.isOver() && !companionSupervisor.guards());
+    return isAlive() && !(isPaused() && watchdog.isOver() && !companionSupervisor.guards());
   }
 
   /** Returns whether the lease gives the incarnation a right to be active still. */
   boolean mayBeActive(String asked) {
-    return isAlive() && asked.equals(incarnation) && guard.hasValidLease();
+    return isAlive() && asked.equals(incarnation) && watchdog.hasValidLease();
   }
 
   /** Returns how much it has done: what it heard, thought, sent and ran. */
@@ -234,11 +238,11 @@ public final class SimulatedProcess {
     if (!isAlive() || !isPaused()) {
       return;
     }
-    if (guard.isOver()) {
+    if (watchdog.isOver()) {
       // Threads in the middle of something run until the guard's does, which ends them all.
       operations.write();
     }
-    guard.look();
+    watchdog.look();
     if (!isAlive()) {
       return;
     }

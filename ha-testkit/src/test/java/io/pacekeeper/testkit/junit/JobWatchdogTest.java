@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A run is due, and the companion has not confirmed its deadline: rule G7 of docs/design/grace.md.
  */
-class JobGuardTest {
+class JobWatchdogTest {
   @AutoClose private final TestCluster cluster = TestCluster.inMemory(1);
   private final CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
   private final AtomicInteger runs = new AtomicInteger();
@@ -76,7 +76,7 @@ class JobGuardTest {
         Object host =
             proxy(
                 (self, method, arguments) ->
-                    method.getName().equals("awaitGuard")
+                    method.getName().equals("awaitWatchdog")
                         ? real.timer().await(confirmed, ofMillis(500))
                         : method.invoke(JobHost.of(real), arguments),
                 JobHost.class);

@@ -3,16 +3,18 @@ package io.pacekeeper.runtime.lease;
 import io.pacekeeper.api.Operation;
 
 /** The limits of the lease, as the threads that call the application's code see them. */
-public interface OperationGuard extends HaltGuard {
+public interface OperationWatchdog extends Watchdog {
   /**
-   * Waits briefly for the guard in the other process, if it is required. Returns whether resources
-   * may start.
+   * Waits briefly for the watchdog in the other process, if it is required. Returns whether
+   * resources may start.
    */
-  boolean awaitOuterGuard() throws InterruptedException;
+  boolean awaitOuterWatchdog() throws InterruptedException;
 
-  /** The same for the run of a job, which also waits for a guard that works but is not required. */
-  default boolean awaitOuterGuardForRun() throws InterruptedException {
-    return awaitOuterGuard();
+  /**
+   * The same for the run of a job, which also waits for a watchdog that works but is not required.
+   */
+  default boolean awaitOuterWatchdogForRun() throws InterruptedException {
+    return awaitOuterWatchdog();
   }
 
   /** Returns whether a start, a promotion or a fencing call may begin. */
@@ -28,7 +30,7 @@ public interface OperationGuard extends HaltGuard {
 
   /**
    * Returns how long it is until the node stops its resources, unless the store or its peers extend
-   * its right. Monitors may begin until then. The default fits a node without peers.
+   * its lease. Monitors may begin until then. The default fits a node without peers.
    */
   default long stopNanos() {
     return beginNanos();

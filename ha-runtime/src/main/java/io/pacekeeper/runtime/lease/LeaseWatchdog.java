@@ -1,7 +1,7 @@
 package io.pacekeeper.runtime.lease;
 
 import io.pacekeeper.core.controller.Effect;
-import io.pacekeeper.runtime.companion.OuterGuard;
+import io.pacekeeper.runtime.companion.OuterWatchdog;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * Halts the JVM before the node's lease expires if resources are still active. A thread does
  * nothing but compare the clock with that deadline.
  *
- * <p>Nothing can delay the halt: the guard does not use the loop's thread, waits only briefly for
- * its {@link LastWords}, and calls a {@link Halter}, which runs no shutdown hooks.
+ * <p>Nothing can delay the halt: the watchdog does not use the loop's thread, waits only briefly
+ * for its {@link LastWords}, and calls a {@link Halter}, which runs no shutdown hooks.
  */
-public final class LeaseGuard implements OperationGuard, AutoCloseable {
+public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
   /** How often the thread checks the clock even if no other thread has woken it. */
   private static final long LOOK_EVERY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -44,7 +44,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
       new Effect.Halt("its lease has expired, and the run of a job has outlasted its grace");
   private static final Effect.Halt NO_MEMORY =
       new Effect.Halt("its node ran out of memory while resources were active");
-  private static final String GUARD_FAILED = "its guard failed: ";
+  private static final String WATCHDOG_FAILED = "its guard failed: ";
   private static final String NOTHING = "";
 
   /**
@@ -56,13 +56,13 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   private final LongSupplier nanoTime;
   private final Halter halter;
   private final long wordNanos;
-  private final @Nullable OuterGuard outer;
+  private final @Nullable OuterWatchdog outer;
   private final boolean outerRequired;
   private final Thread thread;
   private final HeapWatch heap = new HeapWatch();
   private final LastWords words;
   private final AtomicReference<Effect.@Nullable Halt> haltReason = new AtomicReference<>();
-  private volatile Effect.@Nullable Guard deadlines;
+  private volatile Effect.@Nullable WatchdogDeadlines deadlines;
   private volatile Supplier<String> throttling = () -> NOTHING;
   private volatile boolean closed;
 
@@ -71,7 +71,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
    *
    * @param word how long saying the reason may delay the halt
    */
-  public LeaseGuard(String cluster, LongSupplier nanoTime, Halter halter, Duration word) {
+  public LeaseWatchdog(String cluster, LongSupplier nanoTime, Halter halter, Duration word) {
     this(cluster, nanoTime, halter, word, null, false);
   }
 
@@ -84,12 +84,12 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
    * @param outer the guard in the other process, or null if there is none
    * @param outerRequired whether resources may start only while that guard works
    */
-  public LeaseGuard(
+  public LeaseWatchdog(
       String cluster,
       LongSupplier nanoTime,
       Halter halter,
       Duration word,
-      @Nullable OuterGuard outer,
+      @Nullable OuterWatchdog outer,
       boolean outerRequired) {
     this(cluster, nanoTime, halter, word, outer, outerRequired, Thread::start);
   }
@@ -97,12 +97,12 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   /** Creates one whose last words get their thread from {@code starter}. */
   // The guard works without the priority, which only helps on some platforms.
   @SuppressWarnings("ThreadPriorityCheck")
-  LeaseGuard(
+  LeaseWatchdog(
       String cluster,
       LongSupplier nanoTime,
       Halter halter,
       Duration word,
-      @Nullable OuterGuard outer,
+      @Nullable OuterWatchdog outer,
       boolean outerRequired,
       Consumer<Thread> starter) {
     this.outer = outer;
@@ -148,14 +148,14 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
    * the lease is ending, because throttling does not explain other halts.
    */
   private String throttled() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current != null && nanoTime.getAsLong() - current.stopAtNanos() >= 0
         ? throttling.get()
         : NOTHING;
   }
 
   /** Asks the companion to kill this JVM if the halt does not end it in time. */
-  private void killLater(OuterGuard outer, Effect.Halt halt) {
+  private void killLater(OuterWatchdog outer, Effect.Halt halt) {
     String limit = throttled();
     outer.kill(
         System.nanoTime() + haltTimeoutNanos(),
@@ -163,7 +163,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   }
 
   @Override
-  public void set(Effect.Guard newest) {
+  public void set(Effect.WatchdogDeadlines newest) {
     if (isLate()) {
       // After a pause of the JVM this thread may run before the guard's. The old deadline was
       // missed, so
@@ -174,12 +174,13 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
     if (newest.equals(deadlines)) {
       return; // The loop says it twice, and each message costs the companion an answer.
     }
-    Effect.Guard before = deadlines;
+    Effect.WatchdogDeadlines before = deadlines;
     deadlines = newest;
     LockSupport.unpark(thread);
     if (outer != null) {
       outer.watch(
-          new OuterGuard.Watched(newest.incarnation(), outerKillAtNanos(newest), newest.armed()));
+          new OuterWatchdog.Watched(
+              newest.incarnation(), outerKillAtNanos(newest), newest.armed()));
       if (before != null && shortensGrace(before, newest) && outer.isReady()) {
         awaitShorterGrace(outer);
       }
@@ -188,7 +189,8 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   }
 
   /** Each start and each run begins with no grace at all, and must not hold up the loop. */
-  private static boolean shortensGrace(Effect.Guard before, Effect.Guard newest) {
+  private static boolean shortensGrace(
+      Effect.WatchdogDeadlines before, Effect.WatchdogDeadlines newest) {
     long grace = newest.haltAtNanos() - newest.killAtNanos();
     return grace > 0 && grace < before.haltAtNanos() - before.killAtNanos();
   }
@@ -197,7 +199,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
    * The loop is about to store the grace. If that write overtook the message to the companion, a
    * paused JVM would outlive the wait of its successor.
    */
-  private static void awaitShorterGrace(OuterGuard outer) {
+  private static void awaitShorterGrace(OuterWatchdog outer) {
     try {
       // A companion that is only slow still finds the message in its pipe.
       boolean unused = outer.awaitArmed(Duration.ofNanos(LOOK_EVERY_NANOS));
@@ -242,25 +244,25 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
     }
   }
 
-  private long outerKillAtNanos(Effect.Guard armed) {
+  private long outerKillAtNanos(Effect.WatchdogDeadlines armed) {
     return armed.haltAtNanos() + WORDS_UNTIL_KILL * wordNanos;
   }
 
   /** Returns how long the companion may wait for a halt, which must not outlast the lease. */
   private long haltTimeoutNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || !current.armed()
         ? HALT_TIMEOUT_NANOS
         : Math.min(HALT_TIMEOUT_NANOS, outerKillAtNanos(current) - nanoTime.getAsLong());
   }
 
   @Override
-  public boolean awaitOuterGuard() throws InterruptedException {
+  public boolean awaitOuterWatchdog() throws InterruptedException {
     return !outerRequired || (outer != null && outer.awaitArmed(OUTER_TIMEOUT));
   }
 
   @Override
-  public boolean awaitOuterGuardForRun() throws InterruptedException {
+  public boolean awaitOuterWatchdogForRun() throws InterruptedException {
     // The permit has armed this guard, unless the job requires no fencing.
     return outer == null
         || !isArmed()
@@ -270,7 +272,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
 
   @Override
   public long beginNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || haltReason.get() != null
         ? 0
         : current.beginUntilNanos() - nanoTime.getAsLong();
@@ -278,7 +280,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
 
   @Override
   public long stopNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || haltReason.get() != null
         ? 0
         : current.stopAtNanos() - nanoTime.getAsLong();
@@ -296,13 +298,13 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
 
   /** Returns whether a resource that may run only once is, or could be, active. */
   public boolean isArmed() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current != null && current.armed();
   }
 
   @Override
   public long remainingNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || haltReason.get() != null
         ? 0
         : current.killAtNanos() - nanoTime.getAsLong();
@@ -310,7 +312,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
 
   @Override
   public long haltNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || isHalting() ? 0 : current.haltAtNanos() - nanoTime.getAsLong();
   }
 
@@ -333,7 +335,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   /** Halts even if the heap is too full for the first attempt. */
   private void endAfter(Throwable failure) {
     try {
-      say(describe(GUARD_FAILED, failure), 0);
+      say(describe(WATCHDOG_FAILED, failure), 0);
     } catch (Throwable e) {
       // The exit status has to do.
     }
@@ -349,7 +351,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
 
   /** Returns whether the JVM should already have been halted, and requests the halt if so. */
   private boolean isLate() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     if (lateNanos(current, nanoTime.getAsLong()) < 0) {
       return false;
     }
@@ -362,7 +364,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
     while (!closed || haltReason.get() != null) {
       isLate();
       heap.touch();
-      Effect.Guard current = deadlines;
+      Effect.WatchdogDeadlines current = deadlines;
       long now = nanoTime.getAsLong();
       long late = lateNanos(current, now);
       Effect.Halt reason = haltReason.get();
@@ -379,7 +381,7 @@ public final class LeaseGuard implements OperationGuard, AutoCloseable {
   }
 
   /** Returns how long ago the JVM should have been halted. Negative if that is not due. */
-  private static long lateNanos(Effect.@Nullable Guard deadlines, long now) {
+  private static long lateNanos(Effect.@Nullable WatchdogDeadlines deadlines, long now) {
     return deadlines == null || !deadlines.armed() ? -1 : now - deadlines.haltAtNanos();
   }
 

@@ -1,15 +1,15 @@
 package io.pacekeeper.testkit.junit;
 
 import io.pacekeeper.core.controller.Effect;
-import io.pacekeeper.runtime.lease.OperationGuard;
+import io.pacekeeper.runtime.lease.OperationWatchdog;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a node of a test where the production guard would halt its JVM. */
-final class LifeGuard implements OperationGuard {
+/** Ends a node of a test where the production watchdog would halt its JVM. */
+final class TestWatchdog implements OperationWatchdog {
   private final World world;
   private final Consumer<Effect.@Nullable Halt> halted;
-  private volatile Effect.@Nullable Guard deadlines;
+  private volatile Effect.@Nullable WatchdogDeadlines deadlines;
   private volatile boolean over;
 
   /**
@@ -17,13 +17,13 @@ final class LifeGuard implements OperationGuard {
    *
    * @param halted called once on the nodes' thread, with the reason; null if the lease has ended
    */
-  LifeGuard(World world, Consumer<Effect.@Nullable Halt> halted) {
+  TestWatchdog(World world, Consumer<Effect.@Nullable Halt> halted) {
     this.world = world;
     this.halted = halted;
   }
 
   @Override
-  public void set(Effect.Guard newest) {
+  public void set(Effect.WatchdogDeadlines newest) {
     deadlines = newest;
     if (newest.halts()) {
       world.timeline().after(newest.haltAtNanos() - now(), this::look);
@@ -54,37 +54,37 @@ final class LifeGuard implements OperationGuard {
   }
 
   @Override
-  public boolean awaitOuterGuard() {
+  public boolean awaitOuterWatchdog() {
     return true;
   }
 
   @Override
   public long beginNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || over ? 0 : current.beginUntilNanos() - now();
   }
 
   @Override
   public long stopNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || over ? 0 : current.stopAtNanos() - now();
   }
 
   @Override
   public boolean isOver() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return over || (current != null && current.armed() && now() - current.haltAtNanos() >= 0);
   }
 
   @Override
   public long remainingNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || over ? 0 : current.killAtNanos() - now();
   }
 
   @Override
   public long haltNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || over ? 0 : current.haltAtNanos() - now();
   }
 

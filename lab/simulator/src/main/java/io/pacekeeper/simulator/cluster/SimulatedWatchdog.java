@@ -2,25 +2,25 @@ package io.pacekeeper.simulator.cluster;
 
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.controller.Effect;
-import io.pacekeeper.runtime.companion.OuterGuard;
-import io.pacekeeper.runtime.lease.HaltGuard;
+import io.pacekeeper.runtime.companion.OuterWatchdog;
+import io.pacekeeper.runtime.lease.Watchdog;
 import io.pacekeeper.testkit.time.ProcessTimeline;
 import io.pacekeeper.testkit.time.SkewedClock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The guard of a simulated process: ends it when it is to be halted, a little late as a thread is
- * that has to be scheduled, but within the kill budget.
+ * The watchdog of a simulated process: ends it when it is to be halted, a little late as a thread
+ * is that has to be scheduled, but within the kill budget.
  */
-final class SimulatedGuard implements HaltGuard {
+final class SimulatedWatchdog implements Watchdog {
   private final ProcessTimeline timeline;
   private final SkewedClock clock;
   private final SeededRandom random;
   private final long killBudgetNanos;
   private final CompanionSupervisor companionSupervisor;
   private final Consumer<String> end;
-  private Effect.@Nullable Guard deadlines;
+  private Effect.@Nullable WatchdogDeadlines deadlines;
   private boolean halted;
 
   /**
@@ -32,7 +32,7 @@ final class SimulatedGuard implements HaltGuard {
    *     later
    * @param end ends the process
    */
-  SimulatedGuard(
+  SimulatedWatchdog(
       ProcessTimeline timeline,
       SkewedClock clock,
       SeededRandom random,
@@ -48,11 +48,11 @@ final class SimulatedGuard implements HaltGuard {
   }
 
   @Override
-  public void set(Effect.Guard newest) {
+  public void set(Effect.WatchdogDeadlines newest) {
     boolean same = newest.equals(deadlines);
     deadlines = newest;
     companionSupervisor.watch(
-        new OuterGuard.Watched(
+        new OuterWatchdog.Watched(
             newest.incarnation(), newest.haltAtNanos() + 3 * killBudgetNanos / 4, newest.armed()));
     if (!same && newest.halts()) {
       long due = clock.driverNanosAt(newest.haltAtNanos()) - timeline.nanos();
@@ -78,7 +78,7 @@ final class SimulatedGuard implements HaltGuard {
 
   /** Returns whether an operation may begin now. */
   boolean permits(Operation operation) {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current != null
         && (operation == Operation.STOP
             || operation == Operation.DEMOTE
@@ -88,24 +88,24 @@ final class SimulatedGuard implements HaltGuard {
 
   /** Returns whether the process has to be gone by now. */
   boolean isOver() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return halted || (current != null && current.armed() && now() - current.haltAtNanos() >= 0);
   }
 
   /** Returns whether the lease has not ended, as its holder counts. */
   boolean hasValidLease() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current != null && now() - current.killAtNanos() - killBudgetNanos < 0;
   }
 
   /** Returns the time until the process is halted, as the node's status shows it. */
   long remainingNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || halted ? 0 : current.killAtNanos() - now();
   }
 
   long stopNanos() {
-    Effect.Guard current = deadlines;
+    Effect.WatchdogDeadlines current = deadlines;
     return current == null || halted ? 0 : current.stopAtNanos() - now();
   }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * node's JVM if it hangs, and reports its death. Only {@link #awaitArmed}, {@link #close} and the
  * messages about a halt block.
  */
-public interface OuterGuard extends AutoCloseable {
+public interface OuterWatchdog extends AutoCloseable {
   /**
    * What the companion has to know: whose death to report, and whether and when to kill the JVM.
    *

@@ -9,7 +9,7 @@ import ch.qos.logback.core.AppenderBase;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.FakeClock;
 import io.pacekeeper.runtime.TestLoggers;
-import io.pacekeeper.runtime.companion.OuterGuard;
+import io.pacekeeper.runtime.companion.OuterWatchdog;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -27,30 +27,30 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Isolated("It replaces System.err, and blocks a logger that other tests use")
-class LeaseGuardTest {
+class LeaseWatchdogTest {
   private final FakeClock clock = new FakeClock();
   private final BlockingQueue<Integer> halts = new LinkedBlockingQueue<>();
-  private final LeaseGuard guard =
-      new LeaseGuard("guarded", clock::nanos, halts::add, Duration.ofMillis(200));
+  private final LeaseWatchdog watchdog =
+      new LeaseWatchdog("guarded", clock::nanos, halts::add, Duration.ofMillis(200));
 
   @AfterEach
   void close() {
-    guard.close();
+    watchdog.close();
   }
 
   @Test
   void itHaltsWhenTheDeadlinePassesWhileArmed() throws Exception {
-    guard.set(new Effect.Guard(clock.in(100), clock.in(200), true, "i1"));
-    assertThat(guard.isOver()).isFalse();
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(100), clock.in(200), true, "i1"));
+    assertThat(watchdog.isOver()).isFalse();
 
     clock.advanceMillis(200);
 
-    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(Watchdog.HALT_STATUS);
   }
 
   @Test
   void itDoesNotHaltBeforeTheDeadline() {
-    guard.set(new Effect.Guard(clock.in(100), clock.in(200), true, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(100), clock.in(200), true, "i1"));
 
     clock.advanceMillis(199);
 
@@ -59,29 +59,29 @@ class LeaseGuardTest {
 
   @Test
   void itDoesNotHaltWhenNothingIsActive() {
-    guard.set(new Effect.Guard(clock.in(100), clock.in(200), false, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(100), clock.in(200), false, "i1"));
 
     clock.advanceMillis(10_000);
 
     await().during(Duration.ofMillis(300)).until(halts::isEmpty);
-    assertThat(guard.isOver()).isFalse();
+    assertThat(watchdog.isOver()).isFalse();
   }
 
   @ParameterizedTest(name = "required: {0}")
   @ValueSource(booleans = {false, true})
   void aRunWaitsForACompanionThatWorksOrIsRequired(boolean required) throws Exception {
-    RecordingOuterGuard outer = new RecordingOuterGuard();
-    try (LeaseGuard backed =
-        new LeaseGuard(
+    RecordingOuterWatchdog outer = new RecordingOuterWatchdog();
+    try (LeaseWatchdog backed =
+        new LeaseWatchdog(
             "backed", clock::nanos, halts::add, Duration.ofMillis(200), outer, required)) {
-      backed.set(new Effect.Guard(clock.in(100), clock.in(200), true, "i1"));
-      assertThat(backed.awaitOuterGuardForRun()).isEqualTo(!required);
+      backed.set(new Effect.WatchdogDeadlines(clock.in(100), clock.in(200), true, "i1"));
+      assertThat(backed.awaitOuterWatchdogForRun()).isEqualTo(!required);
 
       outer.ready = true;
-      assertThat(backed.awaitOuterGuardForRun()).isFalse();
+      assertThat(backed.awaitOuterWatchdogForRun()).isFalse();
 
       outer.answers = true;
-      assertThat(backed.awaitOuterGuardForRun()).isTrue();
+      assertThat(backed.awaitOuterWatchdogForRun()).isTrue();
     }
   }
 
@@ -95,14 +95,15 @@ class LeaseGuardTest {
   })
   void theCompanionConfirmsAShorterGraceBeforeTheNodeCanStoreIt(
       int from, int to, boolean works, boolean waits) {
-    RecordingOuterGuard outer = new RecordingOuterGuard();
+    RecordingOuterWatchdog outer = new RecordingOuterWatchdog();
     outer.ready = works;
-    try (LeaseGuard backed =
-        new LeaseGuard("backed", clock::nanos, halts::add, Duration.ofMillis(200), outer, false)) {
+    try (LeaseWatchdog backed =
+        new LeaseWatchdog(
+            "backed", clock::nanos, halts::add, Duration.ofMillis(200), outer, false)) {
       for (int grace : List.of(from, to)) {
         clock.advanceMillis(1);
         backed.set(
-            new Effect.Guard(
+            new Effect.WatchdogDeadlines(
                 clock.in(100),
                 clock.in(200),
                 true,
@@ -117,63 +118,63 @@ class LeaseGuardTest {
 
   @Test
   void aRenewalMovesTheDeadline() {
-    guard.set(new Effect.Guard(clock.in(100), clock.in(200), true, "i1"));
-    guard.set(new Effect.Guard(clock.in(1_100), clock.in(1_200), true, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(100), clock.in(200), true, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(1_100), clock.in(1_200), true, "i1"));
 
     clock.advanceMillis(1_000);
 
     await().during(Duration.ofMillis(300)).until(halts::isEmpty);
-    assertThat(guard.remainingNanos()).isEqualTo(Duration.ofMillis(200).toNanos());
+    assertThat(watchdog.remainingNanos()).isEqualTo(Duration.ofMillis(200).toNanos());
   }
 
   @Test
   void aRenewalThatIsHeardOfWhenTheDeadlineHasPassedDoesNotMoveIt() throws Exception {
-    guard.set(new Effect.Guard(clock.in(100), clock.in(200), true, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(100), clock.in(200), true, "i1"));
 
     clock.advanceMillis(200);
-    guard.set(new Effect.Guard(clock.in(1_100), clock.in(1_200), true, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(1_100), clock.in(1_200), true, "i1"));
 
-    assertThat(guard.isOver()).isTrue();
-    assertThat(guard.mayBegin()).isFalse();
-    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(watchdog.isOver()).isTrue();
+    assertThat(watchdog.mayBegin()).isFalse();
+    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(Watchdog.HALT_STATUS);
   }
 
   @Test
   void beforeTheFirstDeadlinesNothingMayBegin() {
-    assertThat(guard.mayBegin()).isFalse();
-    assertThat(guard.remainingNanos()).isZero();
+    assertThat(watchdog.mayBegin()).isFalse();
+    assertThat(watchdog.remainingNanos()).isZero();
   }
 
   @Test
   void afterTheBeginningsEndNothingMayBegin() {
-    guard.set(new Effect.Guard(clock.in(100), clock.in(200), true, "i1"));
-    assertThat(guard.mayBegin()).isTrue();
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(100), clock.in(200), true, "i1"));
+    assertThat(watchdog.mayBegin()).isTrue();
 
     clock.advanceMillis(100);
 
-    assertThat(guard.mayBegin()).isFalse();
-    assertThat(guard.isOver()).isFalse();
+    assertThat(watchdog.mayBegin()).isFalse();
+    assertThat(watchdog.isOver()).isFalse();
   }
 
   @Test
   void itHaltsWhenAskedThoughNothingIsArmedAndNothingBeginsFromThenOn() throws Exception {
-    guard.set(new Effect.Guard(clock.in(100), clock.in(200), false, "i1"));
+    watchdog.set(new Effect.WatchdogDeadlines(clock.in(100), clock.in(200), false, "i1"));
 
-    guard.halt("a stop failed");
+    watchdog.halt("a stop failed");
 
-    assertThat(guard.isOver()).isTrue();
-    assertThat(guard.mayBegin()).isFalse();
-    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(watchdog.isOver()).isTrue();
+    assertThat(watchdog.mayBegin()).isFalse();
+    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(Watchdog.HALT_STATUS);
   }
 
   @Test
   void itHaltsWhenAskedThoughItWasClosed() throws Exception {
-    guard.close();
-    await().until(() -> guardThreads() == 0);
+    watchdog.close();
+    await().until(() -> watchdogThreads() == 0);
 
-    guard.halt("a stop failed");
+    watchdog.halt("a stop failed");
 
-    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(Watchdog.HALT_STATUS);
   }
 
   @Test
@@ -186,9 +187,9 @@ class LeaseGuardTest {
     try {
       // Without a wait it is a race, which the line wins now and then.
       for (int i = 0; i < 5; i++) {
-        try (LeaseGuard late =
-            new LeaseGuard("late" + i, clock::nanos, halter, Duration.ofMillis(200))) {
-          late.set(new Effect.Guard(clock.in(-9_000), clock.in(-5_000), true, "i1"));
+        try (LeaseWatchdog late =
+            new LeaseWatchdog("late" + i, clock::nanos, halter, Duration.ofMillis(200))) {
+          late.set(new Effect.WatchdogDeadlines(clock.in(-9_000), clock.in(-5_000), true, "i1"));
           assertThat(atHalt.poll(10, TimeUnit.SECONDS))
               .contains("late" + i + " this JVM is halted");
         }
@@ -203,12 +204,12 @@ class LeaseGuardTest {
     CountDownLatch never = new CountDownLatch(1);
     BlockingAppender appender = new BlockingAppender(never);
     appender.start();
-    Logger logger = TestLoggers.of(LeaseGuard.class);
+    Logger logger = TestLoggers.of(LeaseWatchdog.class);
     logger.addAppender(appender);
     try {
-      guard.halt("a stop failed");
+      watchdog.halt("a stop failed");
 
-      assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(HaltGuard.HALT_STATUS);
+      assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(Watchdog.HALT_STATUS);
       assertThat(appender.entered.getCount()).isZero();
     } finally {
       never.countDown();
@@ -217,38 +218,41 @@ class LeaseGuardTest {
   }
 
   @Test
-  void theGuardOutsideHearsEveryDeadlineAndHasItsTurnAfterThisOne() {
-    RecordingOuterGuard outer = new RecordingOuterGuard();
-    try (LeaseGuard both =
-        new LeaseGuard("guarded", clock::nanos, halts::add, Duration.ofMillis(200), outer, false)) {
-      both.set(new Effect.Guard(clock.in(100), clock.in(300), true, "i1"));
-      both.set(new Effect.Guard(clock.in(100), clock.in(900), false, null));
+  void theOuterWatchdogHearsEveryDeadlineAndHasItsTurnAfterThisOne() {
+    RecordingOuterWatchdog outer = new RecordingOuterWatchdog();
+    try (LeaseWatchdog both =
+        new LeaseWatchdog(
+            "guarded", clock::nanos, halts::add, Duration.ofMillis(200), outer, false)) {
+      both.set(new Effect.WatchdogDeadlines(clock.in(100), clock.in(300), true, "i1"));
+      both.set(new Effect.WatchdogDeadlines(clock.in(100), clock.in(900), false, null));
     }
 
     assertThat(outer.watched)
         .containsExactly(
-            new OuterGuard.Watched("i1", clock.in(900), true),
-            new OuterGuard.Watched(null, clock.in(1_500), false));
+            new OuterWatchdog.Watched("i1", clock.in(900), true),
+            new OuterWatchdog.Watched(null, clock.in(1_500), false));
   }
 
   /** Resources must not start even if the halt hangs. */
   @Test
   void whatIsToBeHaltedIsKilledFromOutsideAsWell() {
-    assertThat(killedAfterMillis(new Effect.Guard(0, 0, false, null)))
+    assertThat(killedAfterMillis(new Effect.WatchdogDeadlines(0, 0, false, null)))
         .as("a JVM has time to halt by itself")
         .isBetween(1_000L, 2_000L);
   }
 
   @Test
   void aHaltThatHangsIsKilledBeforeTheLeaseEnds() {
-    assertThat(killedAfterMillis(new Effect.Guard(clock.in(100), clock.in(300), true, "i1")))
+    assertThat(
+            killedAfterMillis(
+                new Effect.WatchdogDeadlines(clock.in(100), clock.in(300), true, "i1")))
         .isBetween(600L, 900L);
   }
 
-  private long killedAfterMillis(Effect.Guard deadlines) {
-    RecordingOuterGuard outer = new RecordingOuterGuard();
-    try (LeaseGuard both =
-        new LeaseGuard(
+  private long killedAfterMillis(Effect.WatchdogDeadlines deadlines) {
+    RecordingOuterWatchdog outer = new RecordingOuterWatchdog();
+    try (LeaseWatchdog both =
+        new LeaseWatchdog(
             "guarded", clock::nanos, status -> {}, Duration.ofMillis(200), outer, false)) {
       both.set(deadlines);
       both.halt("a stop failed");
@@ -259,8 +263,8 @@ class LeaseGuardTest {
 
   @Test
   void aClockThatFailsHalts() throws Exception {
-    LeaseGuard broken =
-        new LeaseGuard(
+    LeaseWatchdog broken =
+        new LeaseWatchdog(
             "broken",
             () -> {
               throw new IllegalStateException("no clock");
@@ -268,11 +272,11 @@ class LeaseGuardTest {
             halts::add,
             Duration.ofMillis(200));
 
-    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(HaltGuard.HALT_STATUS);
+    assertThat(halts.poll(10, TimeUnit.SECONDS)).isEqualTo(Watchdog.HALT_STATUS);
     broken.close();
   }
 
-  private static long guardThreads() {
+  private static long watchdogThreads() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getName().equals("ha-guarded-guard"))
         .count();

@@ -1,6 +1,6 @@
 package io.pacekeeper.runtime.lease;
 
-import io.pacekeeper.runtime.companion.OuterGuard;
+import io.pacekeeper.runtime.companion.OuterWatchdog;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A companion that only records its calls. */
-public final class RecordingOuterGuard implements OuterGuard {
+public final class RecordingOuterWatchdog implements OuterWatchdog {
   /** For each wait, how many deadlines it had been told by then. */
   final List<Integer> awaited = new CopyOnWriteArrayList<>();
 
