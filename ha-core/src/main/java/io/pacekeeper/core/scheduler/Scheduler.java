@@ -6,8 +6,8 @@ import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.scheduler.Inspection.Held;
 import io.pacekeeper.core.scheduler.Inspection.Withheld;
 import io.pacekeeper.core.scheduler.correction.GivenUpResources;
+import io.pacekeeper.core.scheduler.correction.PrimaryChoice;
 import io.pacekeeper.core.scheduler.correction.Search;
-import io.pacekeeper.core.scheduler.correction.Succession;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.SchedulingResult;
 import io.pacekeeper.core.scheduler.explain.ActionReasons;
@@ -153,7 +153,7 @@ public final class Scheduler {
   /** Returns the bans of the corrections. The first of two equal bans names the reason. */
   private static List<ResourceLocation> addedBans(Cib cib, SchedulingResult decided) {
     List<ResourceLocation> bans = new ArrayList<>(GivenUpResources.kept(cib, decided));
-    bans.addAll(Succession.added(cib, decided));
+    bans.addAll(PrimaryChoice.added(cib, decided));
     return bans;
   }
 

@@ -55,12 +55,12 @@ final class AwaitedPrimaries {
             .filter(replica -> !awaited.isEmpty() && !replica.pinned())
             .toList();
     return Stream.concat(
-        waiting.stream().map(replica -> Succession.ban(index, r, replica, Role.PROMOTED)),
+        waiting.stream().map(replica -> PrimaryChoice.ban(index, r, replica, Role.PROMOTED)),
         waiting.stream()
             .filter(replica -> !awaited.contains(replica.node()))
             .flatMap(
                 replica ->
                     replicas.leaders().stream()
-                        .map(leader -> Succession.ban(index, leader, replica, Role.STARTED))));
+                        .map(leader -> PrimaryChoice.ban(index, leader, replica, Role.STARTED))));
   }
 }

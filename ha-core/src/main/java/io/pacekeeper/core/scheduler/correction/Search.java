@@ -90,7 +90,7 @@ public final class Search {
   private static List<Correction> corrections(boolean guarded) {
     List<Correction> all = new ArrayList<>(hindsight());
     all.add(Correction.once(AwaitedPrimaries::ban));
-    all.add(Correction.once(Succession::ban));
+    all.add(Correction.once(PrimaryChoice::ban));
     all.add(Correction.once(GivenUpResources::ban));
     all.add(Correction.once(new Retries()));
     if (guarded) {

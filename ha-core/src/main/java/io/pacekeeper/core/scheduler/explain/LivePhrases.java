@@ -19,7 +19,7 @@ import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.correction.GivenUpResources;
-import io.pacekeeper.core.scheduler.correction.Succession;
+import io.pacekeeper.core.scheduler.correction.PrimaryChoice;
 import io.pacekeeper.core.scheduler.engine.EngineInput;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.Hindsight.Vacancy;
@@ -114,7 +114,7 @@ final class LivePhrases implements Phrases {
       if ((InstanceName.isOf(name(resource), directive.resource())
               || members.contains(directive.resource()))
           && directive.location().equals(location)) {
-        if (directive.id().equals(Succession.ID)) {
+        if (directive.id().equals(PrimaryChoice.ID)) {
           return new Cause(
               "the role of a primary goes only to the best replica, once that has started and is stable or has its turn",
               "wait for that replica, or make a switchover");

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Test;
 /** Whatever can be declared differs between some release of the lives and the next one. */
 @Tag("slow")
 class EverythingChangesTest {
-  private record Succession(Release former, Release next) {}
+  private record ReleasePair(Release former, Release next) {}
 
-  private static final List<Succession> DRAWN = draw();
+  private static final List<ReleasePair> DRAWN = draw();
 
   @Test
   void everyPartOfADefinitionChanges() {
     Set<String> changed = new TreeSet<>();
-    for (Succession one : DRAWN) {
+    for (ReleasePair one : DRAWN) {
       for (Service service : one.next().services().values()) {
         Service former = one.former().services().get(service.id());
         if (former != null) {
@@ -53,7 +53,7 @@ class EverythingChangesTest {
   @Test
   void everyClusterPropertyChanges() {
     Set<String> changed = new TreeSet<>();
-    for (Succession one : DRAWN) {
+    for (ReleasePair one : DRAWN) {
       Map<String, String> former = one.former().options().application().properties();
       one.next().options().application().properties().entrySet().stream()
           .filter(set -> !set.getValue().equals(former.get(set.getKey())))
@@ -87,14 +87,14 @@ class EverythingChangesTest {
             "version", "resources", "properties", "fencing", "withheld", "refused");
   }
 
-  private static List<Succession> draw() {
-    List<Succession> drawn = new ArrayList<>();
+  private static List<ReleasePair> draw() {
+    List<ReleasePair> drawn = new ArrayList<>();
     for (int seed = 1; seed <= 300; seed++) {
       RandomReleases releases = new RandomReleases(new SeededRandom(seed));
       Release release = releases.first();
       for (int i = 0; i < 20; i++) {
         Release next = releases.after(release);
-        drawn.add(new Succession(release, next));
+        drawn.add(new ReleasePair(release, next));
         release = next;
       }
     }

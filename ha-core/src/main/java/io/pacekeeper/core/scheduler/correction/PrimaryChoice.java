@@ -47,7 +47,7 @@ import java.util.stream.Stream;
  *
  * <p>See {@code docs/design/failures.md#limiting-the-damage-of-a-shared-fault}.
  */
-public final class Succession {
+public final class PrimaryChoice {
   /** The id of the bans in an explanation. */
   public static final String ID = "succession";
 
@@ -76,7 +76,7 @@ public final class Succession {
   /** The other copies, without those that a trial has ruled out. */
   private final List<Replica> others;
 
-  private Succession(SchedulingResult decided, Search search, Replicas replicas) {
+  private PrimaryChoice(SchedulingResult decided, Search search, Replicas replicas) {
     this.decided = decided;
     this.search = search;
     this.replicas = replicas;
@@ -101,11 +101,11 @@ public final class Succession {
   /** Decides again with the bans. One trial serves all services. */
   static SchedulingResult ban(SchedulingResult decided, Search search) {
     DecisionIndex decisionIndex = decided.decisionIndex();
-    List<Succession> all = new ArrayList<>();
+    List<PrimaryChoice> all = new ArrayList<>();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       Replicas replicas = Replicas.of(decisionIndex, decided.nodes()::isAvailable, r);
       if (replicas != null && FailedStarts.isWanted(decisionIndex, decided.reported(), r)) {
-        all.add(new Succession(decided, search, replicas));
+        all.add(new PrimaryChoice(decided, search, replicas));
       }
     }
     if (all.isEmpty()) {
@@ -117,21 +117,21 @@ public final class Succession {
   }
 
   private static SchedulingResult choose(
-      SchedulingResult decided, Search search, List<Succession> all) {
+      SchedulingResult decided, Search search, List<PrimaryChoice> all) {
     for (int trials = 1; ; trials++) {
-      List<ResourceLocation> bans = all.stream().flatMap(Succession::bans).toList();
+      List<ResourceLocation> bans = all.stream().flatMap(PrimaryChoice::bans).toList();
       if (bans.isEmpty() && all.stream().allMatch(one -> one.forgiven().isEmpty())) {
         return decided;
       }
       Cib cib = decided.cib().with(bans);
-      for (Succession one : all) {
+      for (PrimaryChoice one : all) {
         for (Replica replica : one.forgiven()) {
           cib = one.past.forgive(replica, cib);
         }
       }
       SchedulingResult banned = search.trial(cib, decided);
-      List<Succession> revised = new ArrayList<>();
-      for (Succession one : all) {
+      List<PrimaryChoice> revised = new ArrayList<>();
+      for (PrimaryChoice one : all) {
         if (one.dropImpossible(banned.decision())) {
           revised.add(one);
         }
@@ -224,7 +224,7 @@ public final class Succession {
       return (replica.pinned() && !replica.tried())
           || (isBest(replica)
               && (replacesAtOnce(replica) || isBetterThanRestart(replica) || hasTurn(replica)));
-    } else if (primaries.stream().anyMatch(Succession::isUnrated)) {
+    } else if (primaries.stream().anyMatch(PrimaryChoice::isUnrated)) {
       return replica.pinned();
     }
     return replica.isWell()
