@@ -100,11 +100,11 @@ final class OperationStarter {
       Operation operation,
       Predicate<LocalResource> ready,
       Consumer<LocalResource> begin) {
-    Turns turns = new Turns(table.lane(operation), operation == Operation.START);
+    OperationQueue queue = new OperationQueue(table.lane(operation), operation == Operation.START);
     for (LocalResource service : busy) {
-      turns.add(service, ready.test(service));
+      queue.add(service, ready.test(service));
     }
-    for (LocalResource next = turns.next(); next != null; next = turns.next()) {
+    for (LocalResource next = queue.next(); next != null; next = queue.next()) {
       begin.accept(next);
     }
   }

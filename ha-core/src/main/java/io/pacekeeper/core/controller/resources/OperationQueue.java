@@ -9,11 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The starts or stops that wait for a place. First attempts come before retries, then the resource
- * with the fewest places, and then the oldest order. One retry at a time ranks as a first attempt,
+ * The starts or stops that wait for a slot. First attempts come before retries, then the resource
+ * with the fewest slots, and then the oldest order. One retry at a time ranks as a first attempt,
  * so that hundreds of shards cannot keep it waiting.
  */
-final class Turns {
+final class OperationQueue {
   private final Lane lane;
   private final boolean starts;
   private boolean retryRuns;
@@ -26,7 +26,7 @@ final class Turns {
 
   private long lastToken;
 
-  Turns(Lane lane, boolean starts) {
+  OperationQueue(Lane lane, boolean starts) {
     this.lane = lane;
     this.starts = starts;
   }
