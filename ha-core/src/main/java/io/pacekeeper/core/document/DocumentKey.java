@@ -54,7 +54,7 @@ public record DocumentKey(Kind kind, String node) implements Comparable<Document
      *
      * <ul>
      *   <li>the request to fence the node;
-     *   <li>a {@link SwitchMark} while a device is being called;
+     *   <li>a {@link PendingDeviceCall} while a device is being called;
      *   <li>the last 20 failed attempts and confirmed deaths;
      *   <li>how long other nodes have waited for the lease to expire.
      * </ul>

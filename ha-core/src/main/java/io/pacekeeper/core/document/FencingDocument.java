@@ -34,7 +34,7 @@ public record FencingDocument(
     List<Attempt> attempts,
     List<Confirmation> confirmations,
     @Nullable LeaseAge leaseAge,
-    @Nullable SwitchMark switching,
+    @Nullable PendingDeviceCall switching,
     long sparedLease)
     implements Document {
   /** How many failed attempts, and how many confirmations, the document keeps. */
@@ -289,7 +289,7 @@ public record FencingDocument(
    * since the marker was written. That can happen with an older version of Pacekeeper, which does
    * not wait for the marker to go.
    */
-  public @Nullable SwitchMark switching(@Nullable LeaseDocument lease) {
+  public @Nullable PendingDeviceCall switching(@Nullable LeaseDocument lease) {
     boolean joined =
         switching != null
             && lease != null
@@ -302,8 +302,8 @@ public record FencingDocument(
    * Returns a copy with the given note that a device may be powering the host off or on; null
    * removes the note.
    */
-  public FencingDocument withSwitching(@Nullable SwitchMark mark) {
-    return new FencingDocument(request, attempts, confirmations, leaseAge, mark, sparedLease);
+  public FencingDocument withSwitching(@Nullable PendingDeviceCall pending) {
+    return new FencingDocument(request, attempts, confirmations, leaseAge, pending, sparedLease);
   }
 
   /**
@@ -345,7 +345,7 @@ public record FencingDocument(
    * Returns a copy without the mark of a caller that has vanished. An attempt takes the mark's
    * place, so that every node learns that the host may have been rebooted, or may be off.
    */
-  public FencingDocument abandoning(SwitchMark mark, Instant at) {
+  public FencingDocument abandoning(PendingDeviceCall pending, Instant at) {
     FencingAction last =
         request != null && request.action() == FencingAction.OFF
             ? FencingAction.OFF
@@ -355,13 +355,13 @@ public record FencingDocument(
         .with(
             List.of(
                 new Attempt(
-                    mark.incarnation(),
+                    pending.incarnation(),
                     "",
                     0,
                     last,
                     FencingResult.Outcome.UNKNOWN,
                     detail,
-                    mark.by(),
+                    pending.by(),
                     at)));
   }
 

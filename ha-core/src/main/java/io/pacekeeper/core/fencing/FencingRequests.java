@@ -10,7 +10,7 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
 import io.pacekeeper.core.document.FencingDocument.Request;
 import io.pacekeeper.core.document.FencingDocument.Scope;
-import io.pacekeeper.core.document.SwitchMark;
+import io.pacekeeper.core.document.PendingDeviceCall;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -35,8 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>Store a request to fence the victim, and read the request back.
- *   <li>Store a {@link SwitchMark}, and read the mark back. The mark tells other nodes that a
- *       device may be powering the victim's host off or on.
+ *   <li>Store a {@link PendingDeviceCall}, and read the mark back. The mark tells other nodes that
+ *       a device may be powering the victim's host off or on.
  *   <li>Call the device. A call is never interrupted.
  *   <li>If the device has succeeded, store that the victim is dead.
  * </ol>
@@ -116,7 +116,7 @@ public final class FencingRequests {
   }
 
   private final String self;
-  private final OwnMarks marks;
+  private final OwnDeviceCalls ownCalls;
   private final Map<String, DeviceActions> actions;
   private long term;
   private FencingSetup setup;
@@ -144,7 +144,7 @@ public final class FencingRequests {
    * The notes to store in this step, by the node to be fenced. Each tells other nodes that a device
    * may be powering the host off or on, and must be stored before that call begins.
    */
-  private final Map<String, SwitchMark> neededMarks = new HashMap<>();
+  private final Map<String, PendingDeviceCall> callsToStore = new HashMap<>();
 
   /**
    * The fencings that this node has abandoned because the devices kept failing. Kept so that the
@@ -153,9 +153,12 @@ public final class FencingRequests {
   private final Set<VictimFencing> givenUp = new HashSet<>();
 
   public FencingRequests(
-      String self, OwnMarks marks, FencingSetup setup, Map<String, DeviceActions> actions) {
+      String self,
+      OwnDeviceCalls ownCalls,
+      FencingSetup setup,
+      Map<String, DeviceActions> actions) {
     this.actions = actions;
-    this.marks = marks;
+    this.ownCalls = ownCalls;
     this.self = self;
     this.setup = setup;
   }
@@ -221,7 +224,7 @@ public final class FencingRequests {
     }
     Step step = new Step(new TreeMap<>(writes), calls, events, new TreeMap<>(confirmed), wake);
     withStoredRequest.clear();
-    neededMarks.clear();
+    callsToStore.clear();
     writes.clear();
     calls.clear();
     events.clear();
@@ -263,7 +266,7 @@ public final class FencingRequests {
     return fencing != null
         && fencing.call() == null
         && fencing.confirmation() == null
-        && !marks.isForeign(known.switching());
+        && !ownCalls.isForeign(known.switching());
   }
 
   /**
@@ -281,15 +284,15 @@ public final class FencingRequests {
 
   /**
    * Returns the fencing state to store after this JVM has finished fencing a node. The results of
-   * the device calls are added, and this JVM's {@link SwitchMark}, which announces a call, is
-   * removed. Returns null if the stored state has no mark of this JVM; then nothing is to be
+   * the device calls are added, and this JVM's {@link PendingDeviceCall}, which announces a call,
+   * is removed. Returns null if the stored state has no mark of this JVM; then nothing is to be
    * written.
    *
    * @param known the node's fencing state as last read from the store
    */
   public @Nullable FencingDocument settled(String node, FencingDocument known) {
-    marks.drop(node);
-    return known.switching() == null || marks.isForeign(known.switching())
+    ownCalls.drop(node);
+    return known.switching() == null || ownCalls.isForeign(known.switching())
         ? null
         : withResults(known.withSwitching(null), Objects.requireNonNull(fencings.get(node)));
   }
@@ -303,7 +306,7 @@ public final class FencingRequests {
     if (fencing != null && fencing.isFinished()) {
       fencings.remove(node);
       givenUp.remove(fencing);
-      marks.drop(node);
+      ownCalls.drop(node);
     }
   }
 
@@ -332,7 +335,7 @@ public final class FencingRequests {
         return false;
       }
     }
-    boolean waits = victim.waits() || marks.isForeign(known.switching());
+    boolean waits = victim.waits() || ownCalls.isForeign(known.switching());
     Request open = known.request();
     if (waits && open != null && known.switching() == null) {
       // The fencing is on hold, because the node to be fenced may be coming back. Clear the
@@ -396,11 +399,12 @@ public final class FencingRequests {
   /**
    * Returns the fencing request to store while this node pauses between device calls. Other nodes
    * must be able to see that no power cut is under way. They see that if the store has no {@link
-   * SwitchMark} (the announcement of a call), or if the request names no caller in {@code term} or
-   * {@code candidate}.
+   * PendingDeviceCall} (the announcement of a call), or if the request names no caller in {@code
+   * term} or {@code candidate}.
    *
    * <p>This method always clears {@code term}. It clears {@code candidate} only if the host has yet
-   * to be powered on again, because only then does the {@code SwitchMark} stay during the pause.
+   * to be powered on again, because only then does the {@code PendingDeviceCall} stay during the
+   * pause.
    */
   private static Request pausedRequest(Request open, VictimFencing fencing) {
     return open.of(open.scope(), NO_TERM)
@@ -420,8 +424,8 @@ public final class FencingRequests {
 
   /**
    * Begins the next call of a fencing device for a node, if a call is due. The call must first be
-   * announced to the other nodes by a {@link SwitchMark} in the store. If that mark is not stored
-   * yet, this method queues its write instead, and a later step makes the call.
+   * announced to the other nodes by a {@link PendingDeviceCall} in the store. If that mark is not
+   * stored yet, this method queues its write instead, and a later step makes the call.
    */
   private void begin(Victim victim, long nowNanos, Instant wall) {
     VictimFencing fencing = fencings.get(victim.node());
@@ -430,12 +434,13 @@ public final class FencingRequests {
     }
     FencingDeviceDefinition device = fencing.next(nowNanos, wall);
     if (device != null && isBelowActionLimit(device, fencing)) {
-      SwitchMark mark =
-          marks.covering(victim.node(), victim.incarnation(), fencing.maxRemainingTime(), nowNanos);
-      if (mark.equals(victim.document().switching())) {
+      PendingDeviceCall pending =
+          ownCalls.covering(
+              victim.node(), victim.incarnation(), fencing.maxRemainingTime(), nowNanos);
+      if (pending.equals(victim.document().switching())) {
         calls.add(fencing.begin(++lastId, nowNanos));
       } else {
-        neededMarks.put(victim.node(), mark);
+        callsToStore.put(victim.node(), pending);
       }
     }
   }
@@ -486,11 +491,11 @@ public final class FencingRequests {
     if (open != null && fencing.isWaiting(nowNanos)) {
       next = next.requesting(pausedRequest(open, fencing));
     }
-    SwitchMark mark = neededMarks.get(victim.node());
-    if (mark != null) {
-      next = next.withSwitching(mark);
+    PendingDeviceCall pending = callsToStore.get(victim.node());
+    if (pending != null) {
+      next = next.withSwitching(pending);
     } else if (!fencing.isSwitching()) {
-      marks.drop(victim.node());
+      ownCalls.drop(victim.node());
       next = next.withSwitching(null);
     }
     next = withResults(next, fencing);

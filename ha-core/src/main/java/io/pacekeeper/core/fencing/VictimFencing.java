@@ -13,7 +13,7 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Attempt;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
 import io.pacekeeper.core.document.FencingDocument.Means;
-import io.pacekeeper.core.document.SwitchMark;
+import io.pacekeeper.core.document.PendingDeviceCall;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>In a split reboot, each device that was asked for "off" is later asked for "on" if it supports
  * that, even if the round has failed. All attempts at "on" share one timeout, so that the fencing
- * takes no longer than was announced in the {@link SwitchMark}.
+ * takes no longer than was announced in the {@link PendingDeviceCall}.
  */
 final class VictimFencing {
   /**
@@ -454,7 +454,9 @@ final class VictimFencing {
   private void warnOfUnfinishedReboot(FencingDeviceDefinition device) {
     events.add(
         new ClusterEvent.Warned(
-            by, SwitchMark.unfinished(device.id(), victim.node()).text(), Warning.Kind.FENCING));
+            by,
+            PendingDeviceCall.unfinished(device.id(), victim.node()).text(),
+            Warning.Kind.FENCING));
   }
 
   private FencingDeviceDefinition firstSwitchedOff() {

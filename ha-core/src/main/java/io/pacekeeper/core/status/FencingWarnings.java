@@ -7,9 +7,9 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.LeftOff;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.PendingDeviceCall;
 import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.document.SwitchMark;
 import java.util.Locale;
 
 /**
@@ -31,16 +31,16 @@ final class FencingWarnings {
         warnings.add(Kind.FENCING, node, requested(node, history, open));
       }
       LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
-      SwitchMark mark = history.switching(lease);
-      if (mark != null && !isCallerMember(mark, documents)) {
-        warnings.add(Kind.FENCING, node, SwitchMark.abandoned(mark.by(), node));
-      } else if (mark != null && open == null) {
+      PendingDeviceCall pending = history.switching(lease);
+      if (pending != null && !isCallerMember(pending, documents)) {
+        warnings.add(Kind.FENCING, node, PendingDeviceCall.abandoned(pending.by(), node));
+      } else if (pending != null && open == null) {
         warnings.add(
             Kind.FENCING,
             node,
             node + " cannot join while a device switches its host",
             "wait for the device");
-      } else if (mark == null
+      } else if (pending == null
           && lease != null
           && !documents.has(DocumentKey.member(node))
           && !hasLeftSince(node, documents)) {
@@ -61,8 +61,8 @@ final class FencingWarnings {
           Kind.FENCING,
           node,
           last.isAbandoned()
-              ? SwitchMark.abandoned(last.by(), node)
-              : SwitchMark.unfinished(last.device(), node));
+              ? PendingDeviceCall.abandoned(last.by(), node)
+              : PendingDeviceCall.unfinished(last.device(), node));
     }
   }
 
@@ -105,9 +105,9 @@ final class FencingWarnings {
         && stored.modified() > history.modified();
   }
 
-  private static boolean isCallerMember(SwitchMark mark, DocumentSet documents) {
-    MemberDocument caller = documents.get(DocumentKey.member(mark.by()), MemberDocument.class);
-    return caller != null && mark.process().equals(caller.process());
+  private static boolean isCallerMember(PendingDeviceCall pending, DocumentSet documents) {
+    MemberDocument caller = documents.get(DocumentKey.member(pending.by()), MemberDocument.class);
+    return caller != null && pending.process().equals(caller.process());
   }
 
   private static Problem requested(

@@ -106,11 +106,11 @@ final class FencingBench {
 
   private FencingRequests requestsOf(String node) {
     return new FencingRequests(
-        node, new OwnMarks(node, node + "/" + term, SECOND), setup(), actions);
+        node, new OwnDeviceCalls(node, node + "/" + term, SECOND), setup(), actions);
   }
 
   /** The time of all marks is over, and their readers have removed them. */
-  void removeMarks() {
+  void removePendingCalls() {
     store.replaceAll((node, known) -> known.withSwitching(null));
   }
 

@@ -67,7 +67,7 @@ class FencingRequestsTest {
     bench.anotherDc("n2", 8);
     bench.step();
     assertThat(bench.calls()).as("the former call may still switch the host").isEmpty();
-    bench.removeMarks();
+    bench.removePendingCalls();
     bench.step();
 
     assertThat(bench.calls()).containsExactly("ipmi REBOOT n1");
@@ -98,7 +98,7 @@ class FencingRequestsTest {
     FencingCall stale = bench.fence("n1").onlyCall();
     bench.victims.clear();
     bench.anotherDc("dc", 9);
-    bench.removeMarks();
+    bench.removePendingCalls();
     FencingCall fresh = bench.fence("n1", "n1.2", Scope.PROCESS, Duration.ZERO).onlyCall();
     assertThat(fresh.id()).as("ids begin again").isEqualTo(stale.id());
     bench.answer(stale, FencingResult.succeeded());

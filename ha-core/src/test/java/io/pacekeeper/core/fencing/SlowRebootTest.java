@@ -61,7 +61,7 @@ class SlowRebootTest {
   void theNextDcKnowsOfTheTimeoutButTheNextLossBeginsWithAReboot() {
     FencingBench bench = timeOut(new FencingBench(device("vms")).agents().fence("n1"));
     bench.anotherDc("next", 8);
-    bench.removeMarks();
+    bench.removePendingCalls();
     assertThat(bench.step().calls()).containsExactly("vms OFF n1");
 
     bench.succeed().succeed().fence("n1", "n1.2", Scope.PROCESS, Duration.ZERO);

@@ -13,7 +13,7 @@ import io.pacekeeper.core.document.FencingDocument.Means;
 import io.pacekeeper.core.document.FencingDocument.Request;
 import io.pacekeeper.core.document.FencingDocument.Scope;
 import io.pacekeeper.core.document.LeaseAge;
-import io.pacekeeper.core.document.SwitchMark;
+import io.pacekeeper.core.document.PendingDeviceCall;
 import java.time.Duration;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,16 +31,16 @@ final class FencingFormats {
     }
     out.array("attempts", fencing.attempts(), FencingFormats::attempt)
         .array("confirmations", fencing.confirmations(), FencingFormats::confirmation);
-    SwitchMark mark = fencing.switching();
-    if (mark != null) {
+    PendingDeviceCall pending = fencing.switching();
+    if (pending != null) {
       out.object(
           "switching",
           JsonWriter.empty()
-              .text("incarnation", mark.incarnation())
-              .text("by", mark.by())
-              .text("process", mark.process())
-              .number("number", mark.number())
-              .text("lasts", mark.lasts()));
+              .text("incarnation", pending.incarnation())
+              .text("by", pending.by())
+              .text("process", pending.process())
+              .number("number", pending.number())
+              .text("lasts", pending.lasts()));
     }
     out.number("sparedLease", fencing.sparedLease(), 0);
     LeaseAge age = fencing.leaseAge();
@@ -65,10 +65,10 @@ final class FencingFormats {
         fields.number("sparedLease", 0));
   }
 
-  private static @Nullable SwitchMark switching(@Nullable JsonReader fields) {
+  private static @Nullable PendingDeviceCall switching(@Nullable JsonReader fields) {
     return fields == null
         ? null
-        : new SwitchMark(
+        : new PendingDeviceCall(
             fields.text("incarnation"),
             fields.text("by"),
             fields.text("process"),

@@ -10,7 +10,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Request;
 import io.pacekeeper.core.document.FencingDocument.Scope;
-import io.pacekeeper.core.document.SwitchMark;
+import io.pacekeeper.core.document.PendingDeviceCall;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,9 +33,9 @@ class RestoredDocumentsTest {
     FencingDocument asked =
         FencingDocument.EMPTY.requesting(
             new Request("i2", scope, FencingAction.REBOOT, "it is lost", "n1", NOW, 0));
-    SwitchMark mark = new SwitchMark("i2", "n1", "p1", 1, Duration.ofMinutes(1));
+    PendingDeviceCall pending = new PendingDeviceCall("i2", "n1", "p1", 1, Duration.ofMinutes(1));
     Map<DocumentKey, Document> saved =
-        Map.of(DocumentKey.CONFIG, ConfigDocument.EMPTY, key, asked.withSwitching(mark));
+        Map.of(DocumentKey.CONFIG, ConfigDocument.EMPTY, key, asked.withSwitching(pending));
     Backup backup = new Backup("shop", NOW, false, Map.of(), null, saved, Map.of());
 
     assertThat(RestoredDocuments.of(backup, List.of(), moved, new ChangeNote("ann", "pk", NOW)))

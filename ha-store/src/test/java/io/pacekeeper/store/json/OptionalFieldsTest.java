@@ -16,10 +16,10 @@ import io.pacekeeper.core.document.FencingHints;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.OrderNumber;
+import io.pacekeeper.core.document.PendingDeviceCall;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
-import io.pacekeeper.core.document.SwitchMark;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -166,7 +166,8 @@ class OptionalFieldsTest {
     FencingDocument fencing =
         FencingDocument.EMPTY
             .with(List.of(slow))
-            .abandoning(new SwitchMark("i", "n1", "p", 1, Duration.ofSeconds(78)), Instant.EPOCH);
+            .abandoning(
+                new PendingDeviceCall("i", "n1", "p", 1, Duration.ofSeconds(78)), Instant.EPOCH);
 
     assertThat(writtenAndRead(fencing)).isEqualTo(fencing);
   }

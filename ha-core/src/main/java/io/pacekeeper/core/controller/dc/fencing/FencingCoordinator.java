@@ -21,13 +21,13 @@ import io.pacekeeper.core.document.FencingDocument.Scope;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.MemberDocument;
+import io.pacekeeper.core.document.PendingDeviceCall;
 import io.pacekeeper.core.document.Stored;
-import io.pacekeeper.core.document.SwitchMark;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingRequests;
 import io.pacekeeper.core.fencing.FencingRequests.Victim;
-import io.pacekeeper.core.fencing.OwnMarks;
+import io.pacekeeper.core.fencing.OwnDeviceCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +82,7 @@ public final class FencingCoordinator {
   private final Outbox out;
   private final FencingReasons reasons;
   private final FencingRequests requests;
-  private final MarkRemoval marks;
+  private final DeviceCallCleanup cleanup;
   private long callsEndAtNanos = Long.MAX_VALUE;
 
   private long wakeAtNanos = Long.MAX_VALUE;
@@ -93,11 +93,11 @@ public final class FencingCoordinator {
     this.documents = documents;
     this.out = out;
     this.reasons = reasons;
-    OwnMarks own =
-        new OwnMarks(self.node(), self.process, self.options.lease().length().dividedBy(2));
+    OwnDeviceCalls own =
+        new OwnDeviceCalls(self.node(), self.process, self.options.lease().length().dividedBy(2));
     this.requests =
         new FencingRequests(self.node(), own, reasons.setup(), self.options.deviceActions());
-    this.marks = new MarkRemoval(self, documents, out, requests);
+    this.cleanup = new DeviceCallCleanup(self, documents, out, requests);
   }
 
   /** Records the answer of a fencing device to a call. */
@@ -120,20 +120,22 @@ public final class FencingCoordinator {
    * over.
    */
   public void read(String node, Moment now) {
-    marks.read(node, now);
+    cleanup.read(node, now);
   }
 
   /**
    * Continues the fencing that has already begun. Times out calls of fencing devices, and powers a
-   * host on again for a reboot. When a call is over, removes its {@link SwitchMark}, which tells
-   * other nodes to wait for the call. Runs after each input, even if this node is not DC.
+   * host on again for a reboot. When a call is over, removes its {@link PendingDeviceCall}, which
+   * tells other nodes to wait for the call. Runs after each input, even if this node is not DC.
    */
   public void carryOn(NodeLifecycle lifecycle, ReadState reads, Moment now) {
     if (lifecycle.phase() == NodeLifecycle.Phase.FINISHED) {
       for (String node : requests.switching()) {
         out.publish(
             new ClusterEvent.Warned(
-                self.node(), SwitchMark.abandoned(self.node(), node).text(), Warning.Kind.FENCING));
+                self.node(),
+                PendingDeviceCall.abandoned(self.node(), node).text(),
+                Warning.Kind.FENCING));
       }
       return;
     }
@@ -146,7 +148,7 @@ public final class FencingCoordinator {
       send(step);
       callsEndAtNanos = step.wakeAtNanos();
     }
-    marks.advance(reads.isConnected() && reads.hasRead(), now);
+    cleanup.advance(reads.isConnected() && reads.hasRead(), now);
   }
 
   /**
@@ -154,7 +156,7 @@ public final class FencingCoordinator {
    * result. A node that is leaving the cluster waits for that work.
    */
   public boolean isAtWork() {
-    return !requests.isEmpty() && (!requests.switching().isEmpty() || marks.hasOwn());
+    return !requests.isEmpty() && (!requests.switching().isEmpty() || cleanup.hasOwn());
   }
 
   /**
@@ -162,7 +164,7 @@ public final class FencingCoordinator {
    * note that a call is under way.
    */
   public long carryOnAtNanos() {
-    return WakeTimes.earlier(callsEndAtNanos, marks.wakeAtNanos());
+    return WakeTimes.earlier(callsEndAtNanos, cleanup.wakeAtNanos());
   }
 
   /**

@@ -4,8 +4,8 @@ import io.pacekeeper.api.Durations;
 import java.time.Duration;
 
 /**
- * A stored record that says that a fencing device may be powering the host of a node off or on. The
- * node that calls the device stores this mark before the call, and removes it afterwards. While the
+ * A call of a fencing device that may be powering the host of a node off or on. The node that calls
+ * the device stores this record as a mark before the call, and removes it afterwards. While the
  * mark exists, the node being fenced does not join, and no other node calls a device for it. For
  * example, if node3 restarts while a slow power switch is still working, node3 waits instead of
  * starting services on a host that is about to lose power.
@@ -28,9 +28,9 @@ import java.time.Duration;
  * @param lasts how long a reader must wait, from its first read of the mark, to be sure that the
  *     calls are over
  */
-public record SwitchMark(
+public record PendingDeviceCall(
     String incarnation, String by, String process, long number, Duration lasts) {
-  public SwitchMark {
+  public PendingDeviceCall {
     lasts = Durations.atMostTenYears(lasts);
   }
 

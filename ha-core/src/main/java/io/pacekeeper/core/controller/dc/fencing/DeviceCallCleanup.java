@@ -11,7 +11,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.FencingDocument.Confirmation;
 import io.pacekeeper.core.document.LeaseDocument;
-import io.pacekeeper.core.document.SwitchMark;
+import io.pacekeeper.core.document.PendingDeviceCall;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.fencing.FencingRequests;
 import java.time.Duration;
@@ -24,8 +24,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Removes left-over {@link SwitchMark}s from the store. Such a mark says that a fencing device may
- * be powering a host off or on, and keeps the host's node from joining.
+ * Removes left-over {@link PendingDeviceCall}s from the store. Each is a mark that says that a
+ * fencing device may be powering a host off or on, and keeps the host's node from joining.
  *
  * <p>This node's own mark is left over when a call outlasts its request. For example, the node's
  * death is confirmed in another way while the device is still working; the mark is then removed
@@ -33,14 +33,14 @@ import java.util.TreeMap;
  * duration has passed. Neither write requires this node to be DC, because a caller may have lost
  * that role during the call.
  */
-final class MarkRemoval {
+final class DeviceCallCleanup {
   /**
    * How long a write of {@code fencing/<node>} is put off after this node has asked to read that
    * document again, for example because the previous write failed.
    */
   private static final long REREAD_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private record ObservedMark(SwitchMark mark, long untilNanos) {}
+  private record ObservedCall(PendingDeviceCall pending, long untilNanos) {}
 
   private final NodeIdentity self;
   private final ClusterDocuments documents;
@@ -51,7 +51,7 @@ final class MarkRemoval {
    * The stored notes that a device may be powering a host off or on, by the host's node, each with
    * the time after which the call is certainly over.
    */
-  private final SortedMap<String, ObservedMark> seen = new TreeMap<>();
+  private final SortedMap<String, ObservedCall> seen = new TreeMap<>();
 
   /**
    * The earliest time of the next write of {@code fencing/<node>}, by node. An entry is added when
@@ -62,7 +62,8 @@ final class MarkRemoval {
   private final Set<String> writesInFlight = new HashSet<>();
   private long wakeAtNanos = Long.MAX_VALUE;
 
-  MarkRemoval(NodeIdentity self, ClusterDocuments documents, Outbox out, FencingRequests requests) {
+  DeviceCallCleanup(
+      NodeIdentity self, ClusterDocuments documents, Outbox out, FencingRequests requests) {
     this.self = self;
     this.documents = documents;
     this.out = out;
@@ -71,27 +72,27 @@ final class MarkRemoval {
 
   /**
    * Called when {@code fencing/<node>} has changed in the store. That document may hold a {@link
-   * SwitchMark}, which says that a device may be powering the node off or on. Starts the expiry
-   * timer of a new mark, or drops the timer if the mark is gone.
+   * PendingDeviceCall}, which says that a device may be powering the node off or on. Starts the
+   * expiry timer of a new mark, or drops the timer if the mark is gone.
    */
   void read(String node, Moment now) {
-    SwitchMark mark = document(node).switching();
-    ObservedMark before = seen.get(node);
-    if (mark == null) {
+    PendingDeviceCall pending = document(node).switching();
+    ObservedCall before = seen.get(node);
+    if (pending == null) {
       seen.remove(node);
-    } else if (before == null || !before.mark().equals(mark)) {
-      seen.put(node, new ObservedMark(mark, now.nanos() + mark.lasts().toNanos()));
+    } else if (before == null || !before.pending().equals(pending)) {
+      seen.put(node, new ObservedCall(pending, now.nanos() + pending.lasts().toNanos()));
     }
   }
 
   boolean hasOwn() {
-    return seen.values().stream().anyMatch(one -> one.mark().process().equals(self.process));
+    return seen.values().stream().anyMatch(one -> one.pending().process().equals(self.process));
   }
 
   /**
-   * Removes each {@link SwitchMark} that has expired, or that this JVM has stored for a device call
-   * that has ended. A mark keeps the fenced node from joining again. Does nothing unless {@code
-   * hasStore}, which says that this node has a current view of the store.
+   * Removes each {@link PendingDeviceCall} that has expired, or that this JVM has stored for a
+   * device call that has ended. A mark keeps the fenced node from joining again. Does nothing
+   * unless {@code hasStore}, which says that this node has a current view of the store.
    */
   void advance(boolean hasStore, Moment now) {
     wakeAtNanos = Long.MAX_VALUE;
@@ -109,8 +110,8 @@ final class MarkRemoval {
               && !requests.switching().contains(node)) {
             write(
                 node,
-                document(node).abandoning(one.mark(), now.wall()),
-                () -> warn(node, one.mark()),
+                document(node).abandoning(one.pending(), now.wall()),
+                () -> warn(node, one.pending()),
                 now);
           }
         });
@@ -149,13 +150,15 @@ final class MarkRemoval {
     }
   }
 
-  private void warn(String node, SwitchMark mark) {
+  private void warn(String node, PendingDeviceCall pending) {
     LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
     if (!node.equals(self.node())
-        && (lease == null || lease.incarnation().equals(mark.incarnation()))) {
+        && (lease == null || lease.incarnation().equals(pending.incarnation()))) {
       out.publish(
           new ClusterEvent.Warned(
-              self.node(), SwitchMark.abandoned(mark.by(), node).text(), Warning.Kind.FENCING));
+              self.node(),
+              PendingDeviceCall.abandoned(pending.by(), node).text(),
+              Warning.Kind.FENCING));
     }
   }
 
