@@ -2,7 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
-import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.StoreRollback;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Raises the base of fencing tokens: every new token is larger. A token begins with the term of the
- * DC, and the next term is above the stored one. It also sets the {@link RestoreMark}.
+ * DC, and the next term is above the stored one. It also sets the {@link StoreRollback}.
  *
  * <p>The base is raised by writing an unused term with compare-and-set. From then on the DC cannot
  * write, because all its writes check the term. It notices that the term has changed, and runs for
@@ -42,7 +42,7 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
           "nothing was raised: cannot read dc/term: %s; the next election replaces it"
               .formatted(stored.problem()));
     }
-    RestoreMark last = before.restored();
+    StoreRollback last = before.restored();
     boolean lostRuns = last != null && last.sinceLostLeases(view.now()) != null;
     boolean wiped = last != null && last.warningOfWipe(view.now()) != null;
     if (stopped && before.hold().isZero() && !lostRuns && !wiped) {
@@ -51,14 +51,14 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
     }
     long wanted =
         above == null
-            ? RestoreMark.termAbove(before.term(), view.now())
+            ? StoreRollback.termAbove(before.term(), view.now())
             : base(above, before.term());
     requireRoom(wanted);
     TermDocument after =
         before.marked(
             stopped && last != null
                 ? last.withoutWaits(wanted, view.now())
-                : new RestoreMark(
+                : new StoreRollback(
                     view.now(), wanted, before.hold(), null, lostRuns && before.hold().isZero()));
     OrderNumber base = new OrderNumber(wanted, MAX_NUMBER);
     return Plan.writing(

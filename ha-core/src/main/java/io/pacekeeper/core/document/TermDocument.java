@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param restored when the store last went back to an earlier state, or null
  */
 public record TermDocument(
-    long term, String node, String incarnation, @Nullable RestoreMark restored)
+    long term, String node, String incarnation, @Nullable StoreRollback restored)
     implements Document {
   /** The largest term, so that a fencing token holds it. */
   public static final long MAX_TERM = Integer.MAX_VALUE;
@@ -28,8 +28,8 @@ public record TermDocument(
   }
 
   /** Returns the term that replaces this one in a store that went back. */
-  public TermDocument marked(RestoreMark mark) {
-    return new TermDocument(mark.term(), node, incarnation, mark);
+  public TermDocument marked(StoreRollback rollback) {
+    return new TermDocument(rollback.term(), node, incarnation, rollback);
   }
 
   /** Returns the same term with another count of the jobs' wait, if it has a mark. */

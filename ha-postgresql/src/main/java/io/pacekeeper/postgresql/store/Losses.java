@@ -2,7 +2,7 @@ package io.pacekeeper.postgresql.store;
 
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
-import io.pacekeeper.core.controller.engine.RollbackMarking;
+import io.pacekeeper.core.controller.engine.RollbackRecorder;
 import io.pacekeeper.core.controller.engine.StoreFailoverCheck;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
@@ -142,7 +142,7 @@ final class Losses {
         delay = wait.reason();
         session.keepAlive();
         pause();
-      } else if (next instanceof StoreFailoverCheck.Mark mark
+      } else if (next instanceof StoreFailoverCheck.RecordLoss mark
           ? mark(NEW_TIMELINE + ", and " + mark.reason(), true, since(attachedNanos))
           : resume()) {
         return;
@@ -178,7 +178,7 @@ final class Losses {
   private boolean mark(String reason, boolean newTimeline, Duration waited) throws SQLException {
     List<Stored> all = session.read(Selection.of(new Effect.Interest("", true))).changed;
     List<Transaction.Step> mark =
-        RollbackMarking.of(options.node(), all, newTimeline, waited, Instant.now());
+        RollbackRecorder.of(options.node(), all, newTimeline, waited, Instant.now());
     List<SqlStep> steps = new ArrayList<>(List.of(SqlStep.ACCEPT_LOSS));
     if (!mark.isEmpty()) {
       steps.addAll(SqlStep.of(new Transaction(mark), bodies, Map.of()));

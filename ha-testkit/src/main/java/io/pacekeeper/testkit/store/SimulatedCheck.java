@@ -1,6 +1,6 @@
 package io.pacekeeper.testkit.store;
 
-import io.pacekeeper.core.controller.engine.RollbackMarking;
+import io.pacekeeper.core.controller.engine.RollbackRecorder;
 import io.pacekeeper.core.controller.engine.StoreFailoverCheck;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
@@ -66,7 +66,7 @@ final class SimulatedCheck {
           if (next instanceof StoreFailoverCheck.Write write) {
             commit(write.transaction());
           } else if (!fork.settled && !(next instanceof StoreFailoverCheck.Wait)) {
-            settle(next instanceof StoreFailoverCheck.Mark, waited);
+            settle(next instanceof StoreFailoverCheck.RecordLoss, waited);
           }
           later(0, () -> look(check));
         });
@@ -76,7 +76,7 @@ final class SimulatedCheck {
     store.settle(fork);
     List<Transaction.Step> mark =
         lost
-            ? RollbackMarking.of(node, store.readAll(), true, waited, clock.now().wall())
+            ? RollbackRecorder.of(node, store.readAll(), true, waited, clock.now().wall())
             : List.of();
     if (!mark.isEmpty()) {
       commit(new Transaction(mark));

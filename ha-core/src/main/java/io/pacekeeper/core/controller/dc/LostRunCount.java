@@ -3,7 +3,7 @@ package io.pacekeeper.core.controller.dc;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.StoreRollback;
 import io.pacekeeper.core.document.TermDocument;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Measures how long jobs have waited since the store was restored from a backup. After a restore,
  * jobs must wait for a while, because a run whose record was lost may still be going on. This class
- * counts only from when this node has read the {@link RestoreMark}, so it never overstates the
+ * counts only from when this node has read the {@link StoreRollback}, so it never overstates the
  * wait.
  *
  * <p>While jobs may be waiting, the DC saves the elapsed time in that mark every 30 s, so that a
@@ -31,7 +31,7 @@ public final class LostRunCount {
   private final ClusterDocuments documents;
 
   /** The last mark whose hold this node has seen to be over, and since when. */
-  private @Nullable RestoreMark over;
+  private @Nullable StoreRollback over;
 
   private long overNanos;
   private long notedNanos;
@@ -46,17 +46,17 @@ public final class LostRunCount {
     if (term == null || !term.hold().isZero()) {
       return;
     }
-    RestoreMark mark = term.restored();
-    if (mark != null) {
-      long since = now.nanos() - mark.jobsWaited().toNanos();
-      if (over == null || !over.withJobsWaited(mark.jobsWaited()).equals(mark)) {
+    StoreRollback rollback = term.restored();
+    if (rollback != null) {
+      long since = now.nanos() - rollback.jobsWaited().toNanos();
+      if (over == null || !over.withJobsWaited(rollback.jobsWaited()).equals(rollback)) {
         overNanos = since;
         notedNanos = now.nanos();
       } else if (since - overNanos < 0) {
         overNanos = since;
       }
     }
-    over = mark;
+    over = rollback;
   }
 
   /**

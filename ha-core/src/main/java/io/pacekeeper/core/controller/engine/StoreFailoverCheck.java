@@ -7,7 +7,7 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.LeaseDocument.State;
 import io.pacekeeper.core.document.MemberDocument;
-import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.StoreRollback;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -50,8 +50,8 @@ public final class StoreFailoverCheck {
   /** It lets the cluster go on as after an outage. */
   public record Resume() implements Next {}
 
-  /** It marks a loss. */
-  public record Mark(String reason) implements Next {}
+  /** It records a loss. */
+  public record RecordLoss(String reason) implements Next {}
 
   /** Nodes that come back together are done before the status warns. */
   private static final Duration QUIET = Duration.ofSeconds(2);
@@ -83,9 +83,9 @@ public final class StoreFailoverCheck {
    */
   public Next next(Map<DocumentKey, Stored> documents, Duration waited) {
     if (lastSeen > lastKept) {
-      return new Mark("it lacks commits that " + node + " has seen");
+      return new RecordLoss("it lacks commits that " + node + " has seen");
     } else if (!hasDc(documents)) {
-      return new Mark("no node was running as DC");
+      return new RecordLoss("no node was running as DC");
     }
     SortedMap<String, Stored> silent = new TreeMap<>();
     Duration longest = Duration.ZERO;
@@ -96,7 +96,7 @@ public final class StoreFailoverCheck {
       LeaseDocument lease = stored.as(LeaseDocument.class);
       boolean written = stored.modified() > lastKept;
       if (lease == null || (lease.state() != State.HELD && (written || !lease.state().isOver()))) {
-        return new Mark(stored.key().node() + " has lost its lease");
+        return new RecordLoss(stored.key().node() + " has lost its lease");
       } else if (lease.state() == State.HELD && !written) {
         silent.put(stored.key().node(), stored);
         Duration validity =
@@ -112,7 +112,7 @@ public final class StoreFailoverCheck {
     }
     String reason = "has not heard from " + String.join(", ", silent.keySet());
     if (waited.compareTo(longest) >= 0) {
-      return new Mark("it " + reason);
+      return new RecordLoss("it " + reason);
     }
     String notice =
         StoredText.AWAITS_OTHERS
@@ -147,7 +147,7 @@ public final class StoreFailoverCheck {
   private Next vouch(Stored own) {
     return own.document() instanceof LeaseDocument lease && lease.incarnation().equals(holder)
         ? new Write(Transaction.of(Transaction.write(own.key(), own, lease)).restingOn(own))
-        : new Mark(node + " has not kept its lease meanwhile");
+        : new RecordLoss(node + " has not kept its lease meanwhile");
   }
 
   /** Returns the write that adds this node's wait to the mark of another node, if that is less. */
@@ -156,11 +156,11 @@ public final class StoreFailoverCheck {
     if (stored == null || !(stored.document() instanceof TermDocument term)) {
       return Optional.empty();
     }
-    RestoreMark mark = term.restored();
-    return mark == null || term.hold().isZero() || mark.waited().compareTo(waited) >= 0
+    StoreRollback rollback = term.restored();
+    return rollback == null || term.hold().isZero() || rollback.waited().compareTo(waited) >= 0
         ? Optional.empty()
         : Optional.of(
             Transaction.of(
-                Transaction.write(stored.key(), stored, term.marked(mark.withWaited(waited)))));
+                Transaction.write(stored.key(), stored, term.marked(rollback.withWaited(waited)))));
   }
 }

@@ -17,7 +17,7 @@ import io.pacekeeper.core.controller.state.WakeTimes;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState.Phase;
-import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.StoreRollback;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.time.Duration;
 import java.time.Instant;
@@ -168,7 +168,7 @@ public final class LocalJobs {
   public void permitRuns(
       int room,
       Supplier<ConstraintGraph> graph,
-      @Nullable RestoreMark restored,
+      @Nullable StoreRollback restored,
       @Nullable Duration sinceLostLeases,
       Moment now,
       LocalResources.Conditions given) {

@@ -18,7 +18,7 @@ import io.pacekeeper.core.controller.state.ReadState;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.OrderNumber;
-import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.StoreRollback;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -158,8 +158,8 @@ final class UnsavedEnds {
   /** If the store went back since, the work of the run may be lost with it: claim no success. */
   private CheckpointsDocument ended(CheckpointsDocument read, Input.Save end, Moment now) {
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
-    RestoreMark mark = term == null ? null : term.restored();
-    if (mark != null && mark.term() > OrderNumber.ofToken(end.token()).term()) {
+    StoreRollback rollback = term == null ? null : term.restored();
+    if (rollback != null && rollback.term() > OrderNumber.ofToken(end.token()).term()) {
       return read.withoutGrace();
     }
     return new CheckpointsDocument(

@@ -25,7 +25,7 @@ import io.pacekeeper.simulator.invariant.NothingStartsWhileUnclean;
 import io.pacekeeper.simulator.invariant.OlderTokensAreRefused;
 import io.pacekeeper.simulator.invariant.OneCandidateFencesALostDc;
 import io.pacekeeper.simulator.invariant.OneWriterPerTerm;
-import io.pacekeeper.simulator.invariant.OnlyLostWritesAreMarked;
+import io.pacekeeper.simulator.invariant.OnlyLostWritesCountAsRollback;
 import io.pacekeeper.simulator.invariant.OnlyTheDeadAreConfirmed;
 import io.pacekeeper.simulator.invariant.OnlyTheNextStartGetsAState;
 import io.pacekeeper.simulator.invariant.OnlyTheOwnerSaves;
@@ -118,7 +118,7 @@ public final class SimulatedCluster implements World {
             device -> deviceBehaviour.actions(device).on());
     history.keep(alone);
     history.keep(new TokensGrow());
-    history.keep(new OnlyLostWritesAreMarked());
+    history.keep(new OnlyLostWritesCountAsRollback());
     history.keep(new OnlyTheNextStartGetsAState());
     history.keep(new DecisionsCanBeRepeated());
     history.keep(new OrdersRunOnce());

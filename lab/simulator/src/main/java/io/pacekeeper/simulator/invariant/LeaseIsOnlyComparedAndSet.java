@@ -26,7 +26,8 @@ public final class LeaseIsOnlyComparedAndSet implements Invariant {
   public void check(Happening happening, World world) {
     if (happening instanceof Happening.Written written && written.process() != null) {
       for (DocumentChange change : written.changes()) {
-        if (change.key().kind() == Kind.LEASE && !OneWriterPerTerm.isEndedByMark(change, written)) {
+        if (change.key().kind() == Kind.LEASE
+            && !OneWriterPerTerm.isEndedByRollback(change, written)) {
           check(change, written.process(), world);
         }
       }

@@ -6,7 +6,7 @@ import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PlanDocument;
-import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.StoreRollback;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -40,7 +40,7 @@ public final class OneWriterPerTerm implements Invariant {
       }
       if (isTheDcsToWrite(change, world.nodeOf(process))
           && !isCopied(change, written, before)
-          && !isEndedByMark(change, written)) {
+          && !isEndedByRollback(change, written)) {
         requireDc(change, process, transaction, world);
       }
     }
@@ -58,7 +58,7 @@ public final class OneWriterPerTerm implements Invariant {
   /**
    * Returns whether a node ends this lease or these orders because it has seen the store go back.
    */
-  static boolean isEndedByMark(DocumentChange change, Happening.Written written) {
+  static boolean isEndedByRollback(DocumentChange change, Happening.Written written) {
     boolean ended =
         document(change.before()) instanceof LeaseDocument lease
             ? document(change.after()) instanceof LeaseDocument after && isEnded(lease, after)
@@ -118,10 +118,10 @@ public final class OneWriterPerTerm implements Invariant {
 
   /** Any node may note how much of a hold has passed. */
   private static TermDocument withoutWait(TermDocument term) {
-    RestoreMark mark = term.restored();
-    return mark == null || term.hold().isZero()
+    StoreRollback rollback = term.restored();
+    return rollback == null || term.hold().isZero()
         ? term
-        : term.marked(mark.withWaited(Duration.ZERO));
+        : term.marked(rollback.withWaited(Duration.ZERO));
   }
 
   private static void requireDc(

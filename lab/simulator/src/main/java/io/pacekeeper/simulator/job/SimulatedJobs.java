@@ -5,7 +5,7 @@ import com.google.common.collect.Multimap;
 import com.google.common.collect.Ordering;
 import com.google.common.collect.Range;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.StoreRollback;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.jobs.engine.CronSchedule;
@@ -181,8 +181,8 @@ public final class SimulatedJobs {
     return Optional.ofNullable(stored)
         .map(one -> one.as(TermDocument.class))
         .map(TermDocument::restored)
-        .filter(mark -> mark.timeline() != null)
-        .map(RestoreMark::term);
+        .filter(rollback -> rollback.timeline() != null)
+        .map(StoreRollback::term);
   }
 
   /** Gives the jobs that start from now on a timeout and {@code mayOverlap}. */

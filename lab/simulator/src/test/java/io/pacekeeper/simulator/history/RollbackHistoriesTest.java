@@ -11,8 +11,8 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.ReportDocument;
-import io.pacekeeper.core.document.RestoreMark;
-import io.pacekeeper.core.document.RestoreMark.NewTimeline;
+import io.pacekeeper.core.document.StoreRollback;
+import io.pacekeeper.core.document.StoreRollback.NewTimeline;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transfer;
@@ -137,14 +137,14 @@ class RollbackHistoriesTest {
     create(1, false);
     cluster.startAll();
     cluster.runFor(ofSeconds(5));
-    long above = RestoreMark.termAbove(term().term(), cluster.wall());
+    long above = StoreRollback.termAbove(term().term(), cluster.wall());
     cluster.restore(cluster.store().backup(), false);
     Instant end = cluster.wall().plusSeconds(100);
     cluster
         .store()
         .write(
             DocumentKey.TERM,
-            term().marked(new RestoreMark(cluster.wall(), above, ofSeconds(100))));
+            term().marked(new StoreRollback(cluster.wall(), above, ofSeconds(100))));
     cluster.runFor(ofSeconds(70));
 
     cluster.nodes().forEach(SimulatedNode::leave);
@@ -165,8 +165,8 @@ class RollbackHistoriesTest {
     create(1, false);
     cluster.restore(startAndBackUp(), false);
     NewTimeline timeline = new NewTimeline(Instant.EPOCH);
-    long above = RestoreMark.termAbove(term().term(), cluster.wall());
-    RestoreMark tooShort = new RestoreMark(cluster.wall(), above, ofSeconds(1), timeline);
+    long above = StoreRollback.termAbove(term().term(), cluster.wall());
+    StoreRollback tooShort = new StoreRollback(cluster.wall(), above, ofSeconds(1), timeline);
     cluster.store().write(DocumentKey.TERM, term().marked(tooShort));
 
     assertThat(cluster.runUntil(ofSeconds(10), () -> term().hold().toSeconds() > 1)).isTrue();

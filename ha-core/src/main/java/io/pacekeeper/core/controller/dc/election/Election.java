@@ -19,7 +19,7 @@ import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.ReportDocument;
-import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.StoreRollback;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -157,15 +157,15 @@ public final class Election {
       looks = 0;
       goneSince = null;
       vacantSince = null;
-      RestoreMark mark = term.restored();
-      if (mark == null || mark.term() != term.term()) {
+      StoreRollback rollback = term.restored();
+      if (rollback == null || rollback.term() != term.term()) {
         out.publish(new ClusterEvent.DcElected(term.node(), term.term()));
       }
     }
   }
 
   /** Returns the mark of the last readable term, or null. */
-  public @Nullable RestoreMark restored() {
+  public @Nullable StoreRollback restored() {
     return announced == null ? null : announced.restored();
   }
 
@@ -361,12 +361,12 @@ public final class Election {
       // The traces may be gone, too. Each election wrote the document once, before it was damaged.
       highest = Math.max(highest, stored.version());
     }
-    RestoreMark mark = restored();
+    StoreRollback rollback = restored();
     if (stored == null && wasWiped()) {
-      mark = RestoreMark.ofWipe(highest, now.wall());
-      highest = mark.term();
+      rollback = StoreRollback.ofWipe(highest, now.wall());
+      highest = rollback.term();
     }
-    List<Transaction.Step> steps = new ArrayList<>(raise(stored, highest, mark));
+    List<Transaction.Step> steps = new ArrayList<>(raise(stored, highest, rollback));
     if (stored == null) {
       ElectedDocument over = new ElectedDocument(highest + 1, lifecycle.incarnation());
       for (String node : nodes) {
@@ -398,7 +398,7 @@ public final class Election {
   }
 
   private List<Transaction.Step> raise(
-      @Nullable Stored stored, long term, @Nullable RestoreMark mark) {
+      @Nullable Stored stored, long term, @Nullable StoreRollback rollback) {
     DocumentKey key = DocumentKey.elected(self.node());
     Stored trace = documents.get(key);
     ElectedDocument last = trace == null ? null : trace.as(ElectedDocument.class);
@@ -407,7 +407,7 @@ public final class Election {
         Transaction.write(
             DocumentKey.TERM,
             stored,
-            new TermDocument(next, self.node(), lifecycle.incarnation(), mark)),
+            new TermDocument(next, self.node(), lifecycle.incarnation(), rollback)),
         Transaction.write(key, trace, new ElectedDocument(next, lifecycle.incarnation())));
   }
 

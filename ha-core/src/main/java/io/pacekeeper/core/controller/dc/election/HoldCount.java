@@ -7,7 +7,7 @@ import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.Outbox;
 import io.pacekeeper.core.document.DocumentKey;
-import io.pacekeeper.core.document.RestoreMark;
+import io.pacekeeper.core.document.StoreRollback;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -16,8 +16,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the hold of a {@link RestoreMark} on this node's clock, and stores how far it has got, so
- * that the next JVM goes on from there. The count begins with a read, so it never runs ahead.
+ * Counts the hold of a {@link StoreRollback} on this node's clock, and stores how far it has got,
+ * so that the next JVM goes on from there. The count begins with a read, so it never runs ahead.
  */
 final class HoldCount {
   private static final Duration NOTE_AT_LEAST_EVERY = Duration.ofSeconds(5);
@@ -28,7 +28,7 @@ final class HoldCount {
   private final Outbox out;
 
   /** The mark that is counted, without the time waited. */
-  private @Nullable RestoreMark counted;
+  private @Nullable StoreRollback counted;
 
   /** Until when nodes may be active by leases that the store has lost; null afterwards. */
   private @Nullable Long untilNanos;
@@ -47,20 +47,20 @@ final class HoldCount {
 
   /** Takes in the last readable term. */
   void follow(TermDocument term, Moment now) {
-    RestoreMark mark = term.hold().isZero() ? null : term.restored();
-    if (mark == null) {
+    StoreRollback rollback = term.hold().isZero() ? null : term.restored();
+    if (rollback == null) {
       counted = null;
       untilNanos = null;
       return;
     }
-    long until = now.nanos() + mark.holdLeft().toNanos();
-    if (!mark.withWaited(Duration.ZERO).equals(counted)) {
-      counted = mark.withWaited(Duration.ZERO);
+    long until = now.nanos() + rollback.holdLeft().toNanos();
+    if (!rollback.withWaited(Duration.ZERO).equals(counted)) {
+      counted = rollback.withWaited(Duration.ZERO);
       untilNanos = until;
       notedNanos = now.nanos();
       out.publish(
           new ClusterEvent.Warned(
-              self.node(), mark.warning(now.wall()).text(), Warning.Kind.STORE));
+              self.node(), rollback.warning(now.wall()).text(), Warning.Kind.STORE));
     } else if (untilNanos != null && until - untilNanos < 0) {
       untilNanos = until;
     }
@@ -73,20 +73,21 @@ final class HoldCount {
   void note(Moment now) {
     Stored stored = documents.get(DocumentKey.TERM);
     TermDocument term = stored == null ? null : stored.as(TermDocument.class);
-    RestoreMark mark = term == null ? null : term.restored();
+    StoreRollback rollback = term == null ? null : term.restored();
     if (untilNanos == null
         || stored == null
         || term == null
-        || mark == null
-        || !mark.withWaited(Duration.ZERO).equals(counted)) {
+        || rollback == null
+        || !rollback.withWaited(Duration.ZERO).equals(counted)) {
       return;
     }
-    long step = Math.min(NOTE_AT_LEAST_EVERY.toNanos(), mark.hold().toNanos() / NOTES_PER_HOLD);
-    Duration waited = mark.hold().minusNanos(untilNanos - now.nanos());
-    if (waited.minus(mark.waited()).toNanos() >= step && now.nanos() - notedNanos >= step) {
+    long step = Math.min(NOTE_AT_LEAST_EVERY.toNanos(), rollback.hold().toNanos() / NOTES_PER_HOLD);
+    Duration waited = rollback.hold().minusNanos(untilNanos - now.nanos());
+    if (waited.minus(rollback.waited()).toNanos() >= step && now.nanos() - notedNanos >= step) {
       notedNanos = now.nanos();
       out.commit(
-          List.of(Transaction.write(stored.key(), stored, term.marked(mark.withWaited(waited)))),
+          List.of(
+              Transaction.write(stored.key(), stored, term.marked(rollback.withWaited(waited)))),
           answer -> {});
     }
   }

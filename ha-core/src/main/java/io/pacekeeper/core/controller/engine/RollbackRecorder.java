@@ -8,8 +8,8 @@ import io.pacekeeper.core.document.FencingHints;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrdersDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
-import io.pacekeeper.core.document.RestoreMark;
-import io.pacekeeper.core.document.RestoreMark.NewTimeline;
+import io.pacekeeper.core.document.StoreRollback;
+import io.pacekeeper.core.document.StoreRollback.NewTimeline;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
@@ -23,18 +23,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the transaction that writes a {@link RestoreMark}, which tells all nodes that the store
+ * Builds the transaction that writes a {@link StoreRollback}, which tells all nodes that the store
  * has lost confirmed writes. The mark is written whatever the cluster's feature set is, because a
  * restored backup may have an older feature set than the running nodes.
  */
-public final class RollbackMarking {
+public final class RollbackRecorder {
   private static final String NOBODY = "none";
 
   private final String writer;
   private final Documents documents;
   private final @Nullable ConfigDocument config;
 
-  RollbackMarking(String writer, Documents documents, @Nullable ConfigDocument config) {
+  RollbackRecorder(String writer, Documents documents, @Nullable ConfigDocument config) {
     this.writer = writer;
     this.documents = documents;
     this.config = config;
@@ -54,9 +54,9 @@ public final class RollbackMarking {
     if (!read.has(DocumentKey.CONFIG) && !read.has(DocumentKey.TERM)) {
       return List.of();
     }
-    RollbackMarking marking =
-        new RollbackMarking(writer, read, read.get(DocumentKey.CONFIG, ConfigDocument.class));
-    return marking.steps(0, marking.hold(Duration.ZERO, null), newTimeline, waited, now);
+    RollbackRecorder recorder =
+        new RollbackRecorder(writer, read, read.get(DocumentKey.CONFIG, ConfigDocument.class));
+    return recorder.steps(0, recorder.hold(Duration.ZERO, null), newTimeline, waited, now);
   }
 
   /** Returns how long any lease may last with its promises. */
@@ -75,8 +75,8 @@ public final class RollbackMarking {
       long knownTerm, Duration hold, boolean newTimeline, Duration waited, Instant now) {
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
     TermDocument before = term == null ? new TermDocument(1, writer, NOBODY) : term;
-    long above = RestoreMark.termAbove(Math.max(knownTerm, before.term()), now);
-    RestoreMark former = before.restored();
+    long above = StoreRollback.termAbove(Math.max(knownTerm, before.term()), now);
+    StoreRollback former = before.restored();
     NewTimeline timeline =
         newTimeline ? new NewTimeline(former == null ? null : former.apartAt()) : null;
     // The store was wiped if this node has seen a DC, but the term and all election records are
@@ -84,8 +84,8 @@ public final class RollbackMarking {
     boolean wiped =
         knownTerm > 0 && term == null && documents.all(DocumentKey.Kind.ELECTED).isEmpty();
     Instant wipedBefore = former == null ? null : former.wipedAt();
-    RestoreMark mark =
-        new RestoreMark(
+    StoreRollback rollback =
+        new StoreRollback(
                 now.minus(waited),
                 Math.min(above, TermDocument.MAX_TERM - 1),
                 longer(hold, before.hold()),
@@ -97,13 +97,13 @@ public final class RollbackMarking {
         Transaction.write(
             DocumentKey.TERM,
             documents.get(DocumentKey.TERM),
-            new TermDocument(mark.term(), before.node(), NOBODY, mark)));
-    documents.all(DocumentKey.Kind.LEASE).forEach(lease -> steps.addAll(ending(lease, mark)));
+            new TermDocument(rollback.term(), before.node(), NOBODY, rollback)));
+    documents.all(DocumentKey.Kind.LEASE).forEach(lease -> steps.addAll(ending(lease, rollback)));
     return steps;
   }
 
   /** Returns the steps after which a lease cannot be renewed, and no outdated orders count. */
-  private List<Transaction.Step> ending(Stored stored, RestoreMark mark) {
+  private List<Transaction.Step> ending(Stored stored, StoreRollback rollback) {
     if (!(stored.document() instanceof LeaseDocument lease)) {
       return List.of();
     }
@@ -112,11 +112,14 @@ public final class RollbackMarking {
       // Beside an older lease, the others would count as new names that replace its node.
       return documents.has(DocumentKey.report(node)) ? replacing(stored, lease) : List.of();
     }
-    List<Transaction.Step> steps = new ArrayList<>(replacing(stored, rest(lease, mark.waited())));
+    List<Transaction.Step> steps =
+        new ArrayList<>(replacing(stored, rest(lease, rollback.waited())));
     DocumentKey orders = DocumentKey.orders(node);
     steps.add(
         Transaction.write(
-            orders, documents.get(orders), OrdersDocument.lost(lease.incarnation(), mark.term())));
+            orders,
+            documents.get(orders),
+            OrdersDocument.lost(lease.incarnation(), rollback.term())));
     return steps;
   }
 

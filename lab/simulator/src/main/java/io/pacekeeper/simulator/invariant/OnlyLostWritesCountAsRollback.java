@@ -5,7 +5,7 @@ import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.testkit.store.DocumentChange;
 
 /** No node takes a stale read, an outage or a damaged document for a store that went back. */
-public final class OnlyLostWritesAreMarked implements Invariant {
+public final class OnlyLostWritesCountAsRollback implements Invariant {
   private boolean wentBack;
 
   @Override
@@ -20,7 +20,7 @@ public final class OnlyLostWritesAreMarked implements Invariant {
             && after.document() instanceof TermDocument term
             && !term.hold().isZero()) {
           throw new InvariantViolation(
-              OnlyLostWritesAreMarked.class, written.process() + " writes " + term);
+              OnlyLostWritesCountAsRollback.class, written.process() + " writes " + term);
         }
       }
     }

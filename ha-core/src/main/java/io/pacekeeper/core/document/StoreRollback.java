@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  *     only partial, or if an administrator has raised the fencing tokens since
  */
 @ToolApi
-public record RestoreMark(
+public record StoreRollback(
     Instant at,
     long term,
     Duration hold,
@@ -48,7 +48,8 @@ public record RestoreMark(
   /**
    * The database went on from an earlier state of itself, as after the promotion of a replica.
    *
-   * @param apartAt the {@link RestoreMark#lastDueTime} of the last mark of the other kind, or null
+   * @param apartAt the {@link StoreRollback#lastDueTime} of the last mark of the other kind, or
+   *     null
    */
   public record NewTimeline(@Nullable Instant apartAt) {}
 
@@ -70,7 +71,7 @@ public record RestoreMark(
 
   private static final Duration WARNS_OF_WIPE = Duration.ofDays(1);
 
-  public RestoreMark {
+  public StoreRollback {
     TermDocument.requireTerm(term);
     at = at.truncatedTo(ChronoUnit.MILLIS);
     waitsEndedAt = waitsEndedAt == null ? null : waitsEndedAt.truncatedTo(ChronoUnit.MILLIS);
@@ -87,18 +88,18 @@ public record RestoreMark(
   }
 
   /** Creates a mark whose hold begins now. */
-  public RestoreMark(
+  public StoreRollback(
       Instant at, long term, Duration hold, @Nullable NewTimeline timeline, boolean afterLoss) {
     this(at, term, hold, timeline, afterLoss, Duration.ZERO, Duration.ZERO, null, null);
   }
 
   /** Creates the mark of a new loss. */
-  public RestoreMark(Instant at, long term, Duration hold, @Nullable NewTimeline timeline) {
+  public StoreRollback(Instant at, long term, Duration hold, @Nullable NewTimeline timeline) {
     this(at, term, hold, timeline, false);
   }
 
   /** Creates the mark of a store that may have gone back apart from the application's tables. */
-  public RestoreMark(Instant at, long term, Duration hold) {
+  public StoreRollback(Instant at, long term, Duration hold) {
     this(at, term, hold, null);
   }
 
@@ -107,9 +108,10 @@ public record RestoreMark(
    * because the node has already waited for the deleted leases to expire before it joined. Jobs do
    * wait, because a run from before the loss may still be in its grace period.
    */
-  public static RestoreMark ofWipe(long knownTerm, Instant now) {
+  public static StoreRollback ofWipe(long knownTerm, Instant now) {
     long term = Math.min(termAbove(knownTerm, now), TermDocument.MAX_TERM - 1);
-    return new RestoreMark(now, term, Duration.ZERO, null, /* afterLoss= */ true).withWipedAt(now);
+    return new StoreRollback(now, term, Duration.ZERO, null, /* afterLoss= */ true)
+        .withWipedAt(now);
   }
 
   /**
@@ -148,8 +150,8 @@ public record RestoreMark(
     return (hold.isZero() && !afterLoss) || since.compareTo(CONCERNS_JOBS) >= 0 ? null : since;
   }
 
-  public RestoreMark withJobsWaited(Duration time) {
-    return new RestoreMark(
+  public StoreRollback withJobsWaited(Duration time) {
+    return new StoreRollback(
         at, term, hold, timeline, afterLoss, waited, time, waitsEndedAt, wipedAt);
   }
 
@@ -159,8 +161,8 @@ public record RestoreMark(
    * {@code at} is this mark's {@link #lastDueTime}, and not {@code now}. That lets a job carry out
    * a run that became due during the waits.
    */
-  public RestoreMark withoutWaits(long newTerm, Instant now) {
-    return new RestoreMark(
+  public StoreRollback withoutWaits(long newTerm, Instant now) {
+    return new StoreRollback(
         lastDueTime(),
         newTerm,
         /* hold= */ Duration.ZERO,
@@ -172,13 +174,13 @@ public record RestoreMark(
         /* wipedAt= */ null);
   }
 
-  public RestoreMark withWaited(Duration time) {
-    return new RestoreMark(
+  public StoreRollback withWaited(Duration time) {
+    return new StoreRollback(
         at, term, hold, timeline, afterLoss, time, jobsWaited, waitsEndedAt, wipedAt);
   }
 
-  public RestoreMark withWipedAt(@Nullable Instant time) {
-    return new RestoreMark(
+  public StoreRollback withWipedAt(@Nullable Instant time) {
+    return new StoreRollback(
         at, term, hold, timeline, afterLoss, waited, jobsWaited, waitsEndedAt, time);
   }
 
