@@ -80,12 +80,12 @@ final class DueTimes {
   /**
    * Returns the first due time that the job will still run automatically; earlier due times count
    * as missed. A run is not skipped as too late if the job has noted within the last minute ({@link
-   * Marks#onTimeAt}) that Pacekeeper itself was delaying the run.
+   * JobBookkeeping#onTimeAt}) that Pacekeeper itself was delaying the run.
    *
    * @param excused how long Pacekeeper has delayed the run; this time does not count as lateness
    */
   static Instant firstToRun(JobRules rules, JobState state, Instant now, Duration excused) {
-    Instant onTimeAt = state.marks().onTimeAt();
+    Instant onTimeAt = state.bookkeeping().onTimeAt();
     boolean onTime = onTimeAt != null && !onTimeAt.plus(JobRules.ON_TIME).isBefore(now);
     return rules.firstToRun(
         state.status(),
@@ -118,7 +118,7 @@ final class DueTimes {
         withNext(
             stored,
             rules.schedule().toString(),
-            rules.firstOfNewSchedule(stored, state.marks().latest(), now));
+            rules.firstOfNewSchedule(stored, state.bookkeeping().latest(), now));
     Instant next = rules.firstToRun(status, off, now, Duration.ZERO);
     Instant due = stored.nextDue();
     Schedule old = Schedule.parseOrNull(stored.schedule());
@@ -162,11 +162,11 @@ final class DueTimes {
   }
 
   private static JobState missed(JobRules rules, JobState state, DueRange times) {
-    Instant restored = state.marks().withholdsUntil();
+    Instant restored = state.bookkeeping().withholdsUntil();
     Instant certain = restored == null ? times.first() : restored.plusMillis(1);
     JobState updated = state;
     for (DueRange part : times.outside(state.ledger().turnedOff())) {
-      if (rules.opensMissed(state.marks(), times.schedule())) {
+      if (rules.opensMissed(state.bookkeeping(), times.schedule())) {
         updated = opening(updated, part.endingAt(certain), Reason.WITHHELD);
         updated = opening(updated, part.from(certain), Reason.MISSED);
       } else {

@@ -118,7 +118,7 @@ final class ImposedWaits {
             && waited
             && !DueTimes.firstToRun(rules, state, now.minusMillis(all.toMillis()), earlier)
                 .isAfter(now)
-        ? state.with(state.marks().withOnTimeAt(now))
+        ? state.with(state.bookkeeping().withOnTimeAt(now))
         : state;
   }
 

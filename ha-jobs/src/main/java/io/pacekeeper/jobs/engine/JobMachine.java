@@ -426,8 +426,9 @@ public final class JobMachine {
    */
   public void dueTimeWasRead() {
     if (rules.dependsOnReading()) {
-      state = state.with(state.marks().withReadsDueTime(true));
-      stateBeforeClaim = stateBeforeClaim.with(stateBeforeClaim.marks().withReadsDueTime(true));
+      state = state.with(state.bookkeeping().withReadsDueTime(true));
+      stateBeforeClaim =
+          stateBeforeClaim.with(stateBeforeClaim.bookkeeping().withReadsDueTime(true));
     }
   }
 
@@ -710,7 +711,7 @@ public final class JobMachine {
     // Begin the next run only after the store has confirmed the end of the previous run. Otherwise
     // the status of a job that runs back to back would never show a result.
     if (phase == Phase.IDLE && saves.hasConfirmed(state) && !turn.awaitsStop(nanos)) {
-      state = state.with(rules.corrected(state.status(), state.marks().latest(), now));
+      state = state.with(rules.corrected(state.status(), state.bookkeeping().latest(), now));
       if (!isDue(now)) {
         nextPermitRequestNanos = null;
         waits.end(nanos);
@@ -753,7 +754,7 @@ public final class JobMachine {
    * exactlyOnce} has just been turned on.
    */
   private boolean mustKnowRestores() {
-    return !takesRequests() || (rules.exactlyOnce() && !state.marks().exactlyOnce());
+    return !takesRequests() || (rules.exactlyOnce() && !state.bookkeeping().exactlyOnce());
   }
 
   private void claim(Instant now, long nanos, RunPermit given, List<Effect> effects) {
@@ -843,7 +844,7 @@ public final class JobMachine {
       return waits.untilNextSave(nanos);
     }
     Duration untilDue = Duration.between(wall, state.nextRun());
-    Instant latest = state.marks().latest();
+    Instant latest = state.bookkeeping().latest();
     Duration longest =
         latest != null && latest.isAfter(wall) ? MAX_SLEEP_IF_CLOCK_BEHIND : MAX_SLEEP;
     return (untilDue.compareTo(longest) < 0 ? untilDue : longest).toNanos();

@@ -159,8 +159,8 @@ public record JobRules(
     return catchesUp() && !makesUpForEarlier && !exactlyOnce;
   }
 
-  private boolean worksOnPeriods(Marks marks) {
-    return marks.readsDueTime() && dependsOnReading();
+  private boolean worksOnPeriods(JobBookkeeping bookkeeping) {
+    return bookkeeping.readsDueTime() && dependsOnReading();
   }
 
   private boolean catchesUp() {
@@ -171,8 +171,8 @@ public record JobRules(
    * Returns whether each due time needs its own successful run, as for a job that bills each day.
    * Otherwise a successful run also makes up for the earlier due times that have failed.
    */
-  boolean requiresEachDueTime(Marks marks) {
-    return exactlyOnce || catchUp > 1 || worksOnPeriods(marks);
+  boolean requiresEachDueTime(JobBookkeeping bookkeeping) {
+    return exactlyOnce || catchUp > 1 || worksOnPeriods(bookkeeping);
   }
 
   /**
@@ -181,10 +181,11 @@ public record JobRules(
    *
    * @param ofMissed the schedule to which the due time belongs
    */
-  boolean opensMissed(Marks marks, Schedule ofMissed) {
+  boolean opensMissed(JobBookkeeping bookkeeping, Schedule ofMissed) {
     return exactlyOnce
         ? catchesUp()
-        : worksOnPeriods(marks) && ofMissed.periodUpTo(MIN_OPEN_PERIOD).equals(MIN_OPEN_PERIOD);
+        : worksOnPeriods(bookkeeping)
+            && ofMissed.periodUpTo(MIN_OPEN_PERIOD).equals(MIN_OPEN_PERIOD);
   }
 
   /**

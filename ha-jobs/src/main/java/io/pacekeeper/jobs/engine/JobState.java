@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param status the job's last run, next due time and counts of failures
  * @param ledger the job's history: its latest runs, and its open due times
- * @param marks internal bookkeeping that tools do not show
+ * @param bookkeeping internal bookkeeping that tools do not show
  */
-record JobState(JobStatus status, JobLedger ledger, Marks marks) {
+record JobState(JobStatus status, JobLedger ledger, JobBookkeeping bookkeeping) {
   /**
    * Parses a job's stored record. Returns null if the job has never started.
    *
@@ -38,7 +38,8 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     return JobStatus.of(record.checkpoints())
         .map(
             status ->
-                new JobState(status, LedgerText.parse(record.ledger()), Marks.in(record.ledger())))
+                new JobState(
+                    status, LedgerText.parse(record.ledger()), JobBookkeeping.in(record.ledger())))
         .orElse(null);
   }
 
@@ -48,7 +49,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
 
   JobRecord toRecord(JobRules rules, Duration grace) {
     List<String> lines = new ArrayList<>(LedgerText.lines(ledger));
-    lines.add(marks.line());
+    lines.add(bookkeeping.line());
     return new JobRecord(
         Completion.saveOf(status, rules.exactlyOnce()),
         lines,
@@ -60,14 +61,14 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   JobState with(JobStatus other) {
-    return new JobState(other, ledger, marks);
+    return new JobState(other, ledger, bookkeeping);
   }
 
   JobState with(JobLedger other) {
-    return new JobState(status, other, marks);
+    return new JobState(status, other, bookkeeping);
   }
 
-  JobState with(Marks other) {
+  JobState with(JobBookkeeping other) {
     return new JobState(status, ledger, other);
   }
 
@@ -86,7 +87,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     return new JobState(
         JobRules.with(status, status.setbacks().withholding(open.withheld())),
         Ledgers.withOpen(ledger, open),
-        marks);
+        bookkeeping);
   }
 
   /**
@@ -109,7 +110,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
    * </ul>
    */
   Duration overdue(Instant now) {
-    Instant latest = marks.latest();
+    Instant latest = bookkeeping.latest();
     Run last = status.last();
     // "owed" is true if the run in progress makes up for a past due time. The last condition
     // excludes an extra run outside the schedule, whose due time is the moment at which it began.
@@ -126,7 +127,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   }
 
   private boolean isMakeUpRun(Run last) {
-    return ledger.runs().get(0).requested() || !last.dueTime().equals(marks.latest());
+    return ledger.runs().get(0).requested() || !last.dueTime().equals(bookkeeping.latest());
   }
 
   /**
@@ -169,11 +170,11 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
     OpenTimes owed = nextOpenToRun(rules, triggered, ready, now);
     JobStatus next =
         owed == null
-            ? rules.begun(status, marks.latest(), now)
+            ? rules.begun(status, bookkeeping.latest(), now)
             : rules.begunFor(status, owed.first(), owed.attempts() + 1, now);
     Instant due = Objects.requireNonNull(next.last()).dueTime();
     JobLedger updated = LedgerRuns.with(ledger, next, node, triggered || owed != null, List.of());
-    return new JobState(next, updated, marks.begun(due)).with(open().without(due));
+    return new JobState(next, updated, bookkeeping.begun(due)).with(open().without(due));
   }
 
   private @Nullable OpenTimes nextOpenToRun(
@@ -199,12 +200,13 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
    * @return a range that begins with the chosen due time, or null if there is none
    */
   private @Nullable OpenTimes withheldFromRunning(JobRules rules) {
-    OpenTimes oldest = open().withheldFrom(Objects.requireNonNullElse(marks.latest(), Instant.MIN));
+    OpenTimes oldest =
+        open().withheldFrom(Objects.requireNonNullElse(bookkeeping.latest(), Instant.MIN));
     JobStatus.Withheld all = open().withheld();
     return oldest == null
             || all == null
             || oldest.attempts() > 0
-            || !rules.opensMissed(marks, rules.schedule())
+            || !rules.opensMissed(bookkeeping, rules.schedule())
         ? oldest
         : open().withheldFrom(JobRules.later(oldest.first(), rules.caughtUp(all).get(0)));
   }
@@ -216,10 +218,11 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
    */
   JobState ended(JobRules rules, JobStatus next, List<String> causes) {
     Run run = Objects.requireNonNull(next.last());
-    JobState updated = new JobState(next, LedgerRuns.with(ledger, next, "", false, causes), marks);
+    JobState updated =
+        new JobState(next, LedgerRuns.with(ledger, next, "", false, causes), bookkeeping);
     if (run.result() == Result.SUCCEEDED) {
       JobState done = updated.with(open().without(run.dueTime()));
-      return rules.requiresEachDueTime(marks) ? done : done.droppingUntil(run.dueTime());
+      return rules.requiresEachDueTime(bookkeeping) ? done : done.droppingUntil(run.dueTime());
     }
     Reason reason = run.result() == Result.FAILED ? Reason.FAILED : Reason.INTERRUPTED;
     return next.retryAt() == null
@@ -256,7 +259,7 @@ record JobState(JobStatus status, JobLedger ledger, Marks marks) {
   JobState cleanedUp(boolean named) {
     JobState clean = with(JobRules.cleanedUp(status));
     return named
-        ? clean.with(marks.withReadsDueTime(false)).dropping(open(), OpenRanges.NONE)
+        ? clean.with(bookkeeping.withReadsDueTime(false)).dropping(open(), OpenRanges.NONE)
         : clean;
   }
 

@@ -69,7 +69,7 @@ public record JobWarning(
     String remedy = "see pk job history %1$s";
     boolean hangs =
         overdue && last != null && status.isRunning() && last.began().plus(SOON).isBefore(now);
-    Instant latest = state.marks().latest();
+    Instant latest = state.bookkeeping().latest();
     boolean pastTimeout = overtime != Overtime.NONE;
     if (pastTimeout) {
       all.add("has a run that goes on after its timeout");
@@ -183,7 +183,8 @@ public record JobWarning(
     }
     String remedy =
         "run them with pk job run %1$s --open or, if they need not run, drop them with pk resource cleanup %1$s";
-    if (rules.requiresEachDueTime(state.marks()) && !rules.requiresEachDueTime(Marks.NONE)) {
+    if (rules.requiresEachDueTime(state.bookkeeping())
+        && !rules.requiresEachDueTime(JobBookkeeping.NONE)) {
       return remedy
           + "; they stay open because the job reads run.dueTime(), so set makesUpForEarlier if a later run does their work";
     }
@@ -203,7 +204,7 @@ public record JobWarning(
     Run last = status.last();
     Entry failure = state.ledger().lastFailure();
     Instant failed = failure == null ? null : failure.ended();
-    if (rules.requiresEachDueTime(state.marks())
+    if (rules.requiresEachDueTime(state.bookkeeping())
         || state.ledger().openCount() > 1
         || status.failures() != 1
         || status.setbacks().withheld() != null

@@ -37,7 +37,7 @@ final class OlderRecords {
     if (last == null || LedgerRuns.includes(stored.ledger(), status)) {
       return state;
     }
-    state = state.with(state.marks().begun(last.dueTime()).withExactlyOnce(beganExactlyOnce));
+    state = state.with(state.bookkeeping().begun(last.dueTime()).withExactlyOnce(beganExactlyOnce));
     Entry newestEntry = stored.ledger().runs().stream().findFirst().orElse(null);
     boolean repeats = rules.repeatInterrupted() || rules.exactlyOnce();
     if (newestEntry != null
@@ -53,7 +53,9 @@ final class OlderRecords {
       JobLedger ledger = state.ledger();
       state = state.with(Ledgers.withRuns(ledger, ledger.runs(), null));
       state =
-          rules.requiresEachDueTime(state.marks()) ? state : state.droppingUntil(failure.dueTime());
+          rules.requiresEachDueTime(state.bookkeeping())
+              ? state
+              : state.droppingUntil(failure.dueTime());
     }
     Instant abandoned = status.setbacks().abandoned();
     if (abandoned != null) {
@@ -84,7 +86,7 @@ final class OlderRecords {
     // A node of version 0.5 or older has run the job without updating its history. The history is
     // still right for due times before "known", the latest due time that it records as begun. So
     // rebuild only the entries from "known" on.
-    Instant known = Objects.requireNonNullElse(stored.marks().latest(), Instant.MIN);
+    Instant known = Objects.requireNonNullElse(stored.bookkeeping().latest(), Instant.MIN);
     OpenRanges open = stored.open().withoutWithheldFrom(known);
     if (times == null) {
       return stored.with(open);

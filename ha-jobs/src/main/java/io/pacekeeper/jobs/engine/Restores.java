@@ -59,24 +59,24 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
    * requests are cancelled, and they run only on a new request of an administrator.
    */
   JobState applyTo(JobRules rules, JobState state) {
-    Marks marks = state.marks();
-    if (Objects.equals(restoredAt, marks.restoredAt())) {
-      return state.with(marks.withExactlyOnce(rules.exactlyOnce()));
+    JobBookkeeping bookkeeping = state.bookkeeping();
+    if (Objects.equals(restoredAt, bookkeeping.restoredAt())) {
+      return state.with(bookkeeping.withExactlyOnce(rules.exactlyOnce()));
     }
     // Find the last restore that may have erased the record of a run but kept the run's work.
     // Normally any restore can do that. With exactlyOnce, record and work are committed together,
     // so only a restore of the store without the application's tables can (apartAt).
-    Instant until = marks.exactlyOnce() ? apartAt : restoredAt;
+    Instant until = bookkeeping.exactlyOnce() ? apartAt : restoredAt;
     JobState updated =
         state.with(
-            new Marks(
-                marks.latest(),
+            new JobBookkeeping(
+                bookkeeping.latest(),
                 rules.exactlyOnce(),
                 restoredAt,
                 until,
-                marks.onTimeAt(),
-                marks.readsDueTime()));
-    if (until == null || until.equals(marks.withholdsUntil())) {
+                bookkeeping.onTimeAt(),
+                bookkeeping.readsDueTime()));
+    if (until == null || until.equals(bookkeeping.withholdsUntil())) {
       return updated;
     }
     updated = withoutOffUntil(updated.with(updated.open().withheldUntil(until)), until);
@@ -110,7 +110,7 @@ record Restores(@Nullable Instant restoredAt, @Nullable Instant apartAt) {
    * may have run already. They are listed for an administrator to check, and run only on request.
    */
   static JobState withheld(JobRules rules, JobState state, Instant now) {
-    Instant restored = state.marks().withholdsUntil();
+    Instant restored = state.bookkeeping().withholdsUntil();
     if (restored == null) {
       return state;
     }

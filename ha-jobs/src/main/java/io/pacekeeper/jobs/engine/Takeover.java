@@ -23,7 +23,7 @@ final class Takeover {
   static JobState of(JobRules rules, JobRecord record, List<JobHost.TurnedOff> off, Instant now) {
     JobState stored = JobState.of(record);
     if (stored == null) {
-      return new JobState(rules.resumed(null, now), JobLedger.EMPTY, Marks.NONE);
+      return new JobState(rules.resumed(null, now), JobLedger.EMPTY, JobBookkeeping.NONE);
     }
     boolean beganExactlyOnce = Completion.beganExactlyOnce(record.checkpoints());
     JobState state = OlderRecords.updated(rules, stored, beganExactlyOnce);
@@ -50,7 +50,9 @@ final class Takeover {
       state = state.with(resumed);
     }
     return state.with(
-        state.marks().withExactlyOnce(state.marks().exactlyOnce() && rules.exactlyOnce()));
+        state
+            .bookkeeping()
+            .withExactlyOnce(state.bookkeeping().exactlyOnce() && rules.exactlyOnce()));
   }
 
   private static JobState turnedOff(JobState state, JobHost.TurnedOff off, Instant now) {

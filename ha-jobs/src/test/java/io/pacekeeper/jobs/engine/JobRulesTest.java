@@ -33,7 +33,7 @@ class JobRulesTest {
   }
 
   private JobRecord dueRecord() {
-    return new JobState(due, JobLedger.EMPTY, Marks.NONE).toRecord(nightly);
+    return new JobState(due, JobLedger.EMPTY, JobBookkeeping.NONE).toRecord(nightly);
   }
 
   private static JobRules cron(String expression, int catchUp) {

@@ -35,7 +35,7 @@ record JobFormat() implements Format<JobFormat.Job> {
           "dropped", "first last count",
           "marks", "latest exactlyOnce restoredAt withholdsUntil onTimeAt readsDueTime");
 
-  record Job(JobStatus status, JobLedger ledger, Object marks, boolean once, Instant done) {}
+  record Job(JobStatus status, JobLedger ledger, Object bookkeeping, boolean once, Instant done) {}
 
   @Override
   public Job read(ObjectNode stored) {
@@ -45,7 +45,7 @@ record JobFormat() implements Format<JobFormat.Job> {
     return new Job(
         status,
         LedgerText.parse(ledger),
-        Internals.call(ENGINE + "Marks", "in", ledger),
+        Internals.call(ENGINE + "JobBookkeeping", "in", ledger),
         (boolean) Internals.call(ENGINE + "Completion", "beganExactlyOnce", values),
         Completion.isUnreported(status, values) ? status.last().dueTime() : null);
   }
@@ -60,7 +60,7 @@ record JobFormat() implements Format<JobFormat.Job> {
     }
     values.values().removeIf(String::isEmpty); // As in the store.
     List<String> ledger = new ArrayList<>(LedgerText.lines(read.ledger()));
-    ledger.add((String) Internals.callOn(read.marks(), "line"));
+    ledger.add((String) Internals.callOn(read.bookkeeping(), "line"));
     return JsonWriter.empty().texts("values", values).textArray("ledger", ledger).node();
   }
 

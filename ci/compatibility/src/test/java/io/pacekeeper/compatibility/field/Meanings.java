@@ -93,7 +93,7 @@ final class Meanings {
           "/ledger/\\d+/run -> /ledger/runs",
           "/ledger/\\d+/failure -> /ledger/lastFailure",
           "/ledger/\\d+/off -> /ledger/turnedOff",
-          "/ledger/\\d+/marks -> /marks",
+          "/ledger/\\d+/marks -> /bookkeeping",
           "/trueReason -> /reason",
           "=requested$ -> =true");
 

@@ -23,24 +23,24 @@ import org.jspecify.annotations.Nullable;
  * @param readsDueTime whether the application has called {@code dueTime()} since the last cleanup
  *     of this job. A node of version 0.10.0 drops this flag, and the next call sets it again
  */
-record Marks(
+record JobBookkeeping(
     @Nullable Instant latest,
     boolean exactlyOnce,
     @Nullable Instant restoredAt,
     @Nullable Instant withholdsUntil,
     @Nullable Instant onTimeAt,
     boolean readsDueTime) {
-  static final Marks NONE = new Marks(null, false, null, null, null, false);
+  static final JobBookkeeping NONE = new JobBookkeeping(null, false, null, null, null, false);
 
   private static final String KIND = "marks";
 
-  static Marks in(List<String> ledger) {
+  static JobBookkeeping in(List<String> ledger) {
     for (String line : ledger) {
       if (line.startsWith(KIND + "\t")) {
         return LedgerText.read(
             line,
             fields ->
-                new Marks(
+                new JobBookkeeping(
                     LedgerText.timeOrNull(fields[1]),
                     Boolean.parseBoolean(fields[2]),
                     LedgerText.timeOrNull(fields[3]),
@@ -60,8 +60,8 @@ record Marks(
     return onTimeAt == null ? line : LedgerText.join(line, onTimeAt);
   }
 
-  Marks begun(Instant due) {
-    return new Marks(
+  JobBookkeeping begun(Instant due) {
+    return new JobBookkeeping(
         latest == null ? due : JobRules.later(latest, due),
         exactlyOnce,
         restoredAt,
@@ -70,15 +70,16 @@ record Marks(
         readsDueTime);
   }
 
-  Marks withExactlyOnce(boolean has) {
-    return new Marks(latest, has, restoredAt, withholdsUntil, onTimeAt, readsDueTime);
+  JobBookkeeping withExactlyOnce(boolean has) {
+    return new JobBookkeeping(latest, has, restoredAt, withholdsUntil, onTimeAt, readsDueTime);
   }
 
-  Marks withOnTimeAt(Instant moment) {
-    return new Marks(latest, exactlyOnce, restoredAt, withholdsUntil, moment, readsDueTime);
+  JobBookkeeping withOnTimeAt(Instant moment) {
+    return new JobBookkeeping(
+        latest, exactlyOnce, restoredAt, withholdsUntil, moment, readsDueTime);
   }
 
-  Marks withReadsDueTime(boolean reads) {
-    return new Marks(latest, exactlyOnce, restoredAt, withholdsUntil, onTimeAt, reads);
+  JobBookkeeping withReadsDueTime(boolean reads) {
+    return new JobBookkeeping(latest, exactlyOnce, restoredAt, withholdsUntil, onTimeAt, reads);
   }
 }
