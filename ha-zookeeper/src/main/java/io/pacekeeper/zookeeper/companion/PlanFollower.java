@@ -16,7 +16,7 @@ import io.pacekeeper.zookeeper.access.AccessTracker;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.json.CodeList;
 import io.pacekeeper.zookeeper.store.LastReadings;
-import io.pacekeeper.zookeeper.store.LeaseMarks;
+import io.pacekeeper.zookeeper.store.LeaseIdentity;
 import io.pacekeeper.zookeeper.store.MultiRequest;
 import java.time.Duration;
 import java.time.Instant;
@@ -170,7 +170,7 @@ final class PlanFollower {
     // safe: the lease's unknown fields are preserved, and the member document is only deleted.
     boolean understood =
         isLease
-            ? LeaseMarks.note(lease, key, stat, fields.extras())
+            ? LeaseIdentity.note(lease, key, stat, fields.extras())
             : key.kind() == DocumentKey.Kind.MEMBER || fields.extras().equals(UnknownFields.NONE);
     return understood
         ? new Stored(

@@ -157,7 +157,7 @@ public final class DocumentReader {
       stat = read;
       own = data == null ? new byte[0] : data;
       children.clear();
-      mark = key.kind() == DocumentKey.Kind.LEASE ? LeaseMarks.find(names) : null;
+      mark = key.kind() == DocumentKey.Kind.LEASE ? LeaseIdentity.find(names) : null;
       present =
           names.isEmpty()
               ? Set.of()
@@ -275,7 +275,7 @@ public final class DocumentReader {
           return;
         }
       }
-      if (mark != null && !mark.equals(LeaseMarks.named(extras))) {
+      if (mark != null && !mark.equals(LeaseIdentity.named(extras))) {
         unreadable("it was written for an earlier lease of that name", false);
       } else {
         addCode(form, extras);

@@ -16,7 +16,7 @@ import io.pacekeeper.store.json.UnknownFields;
 import io.pacekeeper.zookeeper.json.CodeList;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
 import io.pacekeeper.zookeeper.json.DocumentParts;
-import io.pacekeeper.zookeeper.store.LeaseMarks;
+import io.pacekeeper.zookeeper.store.LeaseIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.HashMap;
@@ -68,7 +68,7 @@ class EnvelopesTest {
   void aLeaseNamesItsMark(Release release) throws IOException {
     UnknownFields fields = JsonReader.of(recorded(release, "lease")).extras();
 
-    assertThat(Internals.call(LeaseMarks.class.getName(), "named", fields)).isEqualTo(MARK);
+    assertThat(Internals.call(LeaseIdentity.class.getName(), "named", fields)).isEqualTo(MARK);
   }
 
   @ParameterizedTest
@@ -119,7 +119,7 @@ class EnvelopesTest {
     member.putArray("agents").add("ledger").add("mail");
     json.set("codeList", DocumentFormat.parse(CodeList.moveOut(member)));
 
-    Object mark = Internals.call(LeaseMarks.class.getName(), "naming", MARK, UnknownFields.NONE);
+    Object mark = Internals.call(LeaseIdentity.class.getName(), "naming", MARK, UnknownFields.NONE);
     ((UnknownFields) mark).addTo(json.putObject("lease"));
 
     Object document = DocumentFormat.read(KEY.kind(), JsonReader.of(large()));

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How ZooKeeper tells a lease from an earlier one of the same name. */
-class LeaseMarksTest {
+class LeaseIdentityTest {
   private static final DocumentKey LEASE = DocumentKey.lease("node1");
 
   private static EmbeddedZooKeeper server;

@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
  * the children. If a lease has a child, but its content names no mark, the client treats the lease
  * as unreadable.
  */
-public final class LeaseMarks {
+public final class LeaseIdentity {
   /** No lease has this mark, so its check fails. */
   static final String OUTDATED = ZnodePaths.MARK + "outdated";
 
   private static final String FIELD = "mark";
 
-  private LeaseMarks() {}
+  private LeaseIdentity() {}
 
   static String draw() {
     return ZnodePaths.MARK + UUID.randomUUID();
