@@ -71,7 +71,7 @@ final class OscillationLimit {
   private final HistoryWriter history;
   private final Map<Ending, Deque<Long>> endings = new HashMap<>();
   private final SortedSet<String> left = new TreeSet<>();
-  private final Incidents incidents = new Incidents();
+  private final MoveTriggers triggers = new MoveTriggers();
   private @Nullable Circumstances circumstances;
 
   /** A stop or demotion of something on a node. */
@@ -142,7 +142,7 @@ final class OscillationLimit {
             input.directives().withLastPrimaries(List.of()),
             draft.effective.withoutLastPrimaries(),
             nodes);
-    Set<String> affected = incidents.look(draft.effective, input.nodes());
+    Set<String> affected = triggers.look(draft.effective, input.nodes());
     if (!now.equals(circumstances)) {
       circumstances = now;
       endings.clear();
@@ -220,11 +220,11 @@ final class OscillationLimit {
 
   /** The retries of an instance also end what needs that instance on its node. */
   private boolean isRetried(String name, String node) {
-    return incidents.isRetried(name, node)
+    return triggers.isRetried(name, node)
         || (circumstances != null
-            && incidents.hasAny()
+            && triggers.hasAny()
             && circumstances.effective().graph().neededOnItsNode(name).stream()
-                .anyMatch(need -> incidents.isRetried(need, node)));
+                .anyMatch(need -> triggers.isRetried(need, node)));
   }
 
   private void tell() {

@@ -16,16 +16,16 @@ import java.util.Set;
 /**
  * Finds the resources to which a new failure or release, or the end of one, is a reason to move.
  */
-final class Incidents {
+final class MoveTriggers {
 
-  private Set<Incident> known = Set.of();
+  private Set<Trigger> known = Set.of();
 
   /**
    * What has happened to an instance on a node.
    *
-   * @param detail tells it from earlier incidents
+   * @param detail tells it from earlier triggers
    */
-  private record Incident(String name, String node, Object detail) {}
+  private record Trigger(String name, String node, Object detail) {}
 
   /**
    * A start that has failed, however often. Another attempt changes nothing for other resources.
@@ -37,11 +37,11 @@ final class Incidents {
 
   /** Returns the resources that are affected by what has happened since the last call. */
   Set<String> look(EffectiveResources effective, Map<String, NodeFacts> nodes) {
-    Set<Incident> present = new HashSet<>();
+    Set<Trigger> present = new HashSet<>();
     nodes.forEach((node, facts) -> add(node, facts, present));
     List<String> open = new ArrayList<>();
     Sets.symmetricDifference(known, present)
-        .forEach(incident -> open.add(InstanceName.resource(incident.name())));
+        .forEach(trigger -> open.add(InstanceName.resource(trigger.name())));
     known = present;
     if (open.isEmpty()) {
       return Set.of();
@@ -64,11 +64,11 @@ final class Incidents {
 
   /** Returns whether an instance waits for another attempt to start on a node. */
   boolean isRetried(String name, String node) {
-    return known.contains(new Incident(name, node, FailedStart.BANS));
+    return known.contains(new Trigger(name, node, FailedStart.BANS));
   }
 
-  private static void add(String node, NodeFacts facts, Set<Incident> incidents) {
-    facts.released().forEach((name, token) -> incidents.add(new Incident(name, node, token)));
+  private static void add(String node, NodeFacts facts, Set<Trigger> triggers) {
+    facts.released().forEach((name, token) -> triggers.add(new Trigger(name, node, token)));
     facts
         .resources()
         .forEach(
@@ -76,7 +76,7 @@ final class Incidents {
               Failure failure = state.failure();
               if (failure != null) {
                 FailedStart start = state.failcount() > 0 ? FailedStart.BANS : FailedStart.AVOIDS;
-                incidents.add(new Incident(name, node, failure.retry() == null ? failure : start));
+                triggers.add(new Trigger(name, node, failure.retry() == null ? failure : start));
               }
             });
   }
