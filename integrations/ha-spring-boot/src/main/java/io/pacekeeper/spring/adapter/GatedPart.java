@@ -47,8 +47,8 @@ abstract class GatedPart extends Part {
   }
 
   /** Starts on the other thread, and waits for that. */
-  final void startAside(Runnable start) throws InterruptedException {
-    callAside(start);
+  final void startOnAdapterThread(Runnable start) throws InterruptedException {
+    callOnAdapterThread(start);
     await(lastCall::isDone, "has not started: check whether its broker answers");
     rethrowFailure();
   }
@@ -70,7 +70,7 @@ abstract class GatedPart extends Part {
     stopping = true;
     stopIsAwaited = false;
     gate.close();
-    callAside(
+    callOnAdapterThread(
         () -> {
           try {
             stopLibrary();
@@ -104,7 +104,7 @@ abstract class GatedPart extends Part {
         name);
   }
 
-  private void callAside(Runnable call) {
+  private void callOnAdapterThread(Runnable call) {
     lastCall = lastCall.exceptionally(earlier -> null).thenRunAsync(call, GatedPart::onNewThread);
   }
 

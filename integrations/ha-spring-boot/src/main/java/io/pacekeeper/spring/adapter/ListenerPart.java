@@ -53,7 +53,7 @@ final class ListenerPart extends GatedPart {
 
   @Override
   void start() throws InterruptedException {
-    startAside(
+    startOnAdapterThread(
         () -> {
           containers.forEach(ListenerContainer::connect);
           lifecycle.start();
