@@ -3,8 +3,8 @@ package io.pacekeeper.runtime.operation;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.runtime.thread.RestartingRunnable;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -35,8 +35,13 @@ final class RunThreads {
 
   // Guarded by this. Threads wait for tasks in "parked", and tasks wait for threads in "waiting",
   // so at least one of the two queues is empty.
-  private final Deque<Spare> parked = new ArrayDeque<>();
-  private final Deque<Runnable> waiting = new ArrayDeque<>();
+  // They are linked lists, because an ArrayDeque is left broken if the heap is full when it grows.
+  @SuppressWarnings("JdkObsolete")
+  private final Deque<Spare> parked = new LinkedList<>();
+
+  @SuppressWarnings("JdkObsolete")
+  private final Deque<Runnable> waiting = new LinkedList<>();
+
   private int toStart;
 
   /** The threads without a task, with those still to start. Never fewer than the waiting tasks. */
