@@ -96,7 +96,7 @@ final class ClusterParts implements MoveTrials {
   public void keep(Cib part) {
     Sets.union(part.resources().keySet(), unsettled).forEach(reports::removeAll);
     read(part);
-    if (reach.of(unsettled).containsAll(start.resources().keySet())) {
+    if (unsettled.containsAll(start.resources().keySet())) {
       return; // Every part is the whole cluster, so a survey would only add to the work.
     }
     Survey survey = survey(part);
