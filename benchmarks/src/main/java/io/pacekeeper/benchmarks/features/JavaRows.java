@@ -1,10 +1,10 @@
 package io.pacekeeper.benchmarks.features;
 
 import static io.pacekeeper.benchmarks.features.Rows.expect;
+import static java.util.Objects.requireNonNull;
 
 import com.google.common.base.Preconditions;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
@@ -15,16 +15,18 @@ import io.pacekeeper.benchmarks.failover.Waits;
 import io.pacekeeper.postgresql.PostgresCluster;
 import io.pacekeeper.zookeeper.ZooKeeperCluster;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.springframework.boot.health.actuate.endpoint.CompositeHealthDescriptor;
+import org.springframework.boot.health.actuate.endpoint.HealthDescriptor;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.IndicatedHealthDescriptor;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.env.Environment;
 
@@ -32,8 +34,12 @@ import org.springframework.core.env.Environment;
 record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  void measure(Rows rows) {
+  /** How long the DC keeps the status for the meters and the health. */
+  private static final Duration STATUS_CACHE = Duration.ofSeconds(1);
+
+  void measure(Rows rows) throws Exception {
     reads(rows);
+    monitoring(rows);
     changes(rows, node.admin());
     checkpoints(rows);
     additions(rows, "one service", 1);
@@ -52,14 +58,36 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
         "Java: preview of a standby", () -> expect("node1", admin.standby("node1").preview()));
     rows.reads(
         "Java: preview of a rebalance, 40 moves",
-        () -> expect("node3", admin.rebalance(40).preview()));
+        () -> Workload.expectMoves(admin.rebalance(40).preview()));
     rows.reads(
         "Java: read all checkpoints",
-        () -> Preconditions.checkState(admin.checkpoints().size() >= workload.size / 2));
+        () ->
+            workload.expectAllShards(
+                admin.checkpoints().stream()
+                    .filter(one -> one.values().containsKey(Workload.OFFSET))
+                    .count()));
+  }
+
+  private void monitoring(Rows rows) throws Exception {
+    // Until the DC has built its first status in the background, both would answer without it.
+    Waits.await("a recent status", () -> node.recentStatus().isPresent());
     PrometheusMeterRegistry registry = context.getBean(PrometheusMeterRegistry.class);
-    rows.reads("Prometheus scrape", () -> expect(service, registry.scrape()));
+    rows.uncachedReads(
+        "Prometheus scrape", STATUS_CACHE, () -> expect(workload.plain.get(0), registry.scrape()));
     HealthEndpoint health = context.getBean(HealthEndpoint.class);
-    rows.reads("actuator's health", () -> expect("UP", health.health().getStatus()));
+    rows.uncachedReads(
+        "actuator's health",
+        STATUS_CACHE,
+        () -> {
+          CompositeHealthDescriptor all = (CompositeHealthDescriptor) health.health();
+          expect("UP", all.getStatus());
+          HealthDescriptor own =
+              requireNonNull(requireNonNull(all.getComponents()).get("pacekeeper"));
+          Object cluster =
+              requireNonNull(((IndicatedHealthDescriptor) own).getDetails()).get("clusterHealth");
+          Preconditions.checkState(
+              cluster != null && !cluster.equals("UNKNOWN"), "the cluster's health is unknown");
+        });
   }
 
   /** A client asks the same for each of its listeners after a change. */
@@ -88,7 +116,8 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
         "Java: a client locates each resource and group",
         () ->
             Stream.concat(workload.resources.stream().map(Resource::id), workload.groups.stream())
-                .forEach(id -> locate.apply(id).active().orElseThrow()));
+                .forEach(
+                    id -> Preconditions.checkState(locate.apply(id).active().isPresent(), id)));
   }
 
   private void changes(Rows rows, ClusterAdmin admin) {
@@ -114,9 +143,9 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
     rows.changes(
         row,
         () -> target.set(other(nodeOf(node, id))),
-        () -> make(move.apply(id, target.get())),
+        () -> make(move.apply(id, requireNonNull(target.get()))),
         () -> {
-          expect(target.get(), nodeOf(node, id));
+          expect(requireNonNull(target.get()), nodeOf(node, id));
           node.admin().clear(id).apply();
         });
   }
@@ -136,7 +165,7 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
         .node();
   }
 
-  /** Leaves the last node empty for the rebalance. */
+  /** Keeps services away from the last node, so that a rebalance has work to do. */
   static String other(String node) {
     return node.equals("node1") ? "node2" : "node1";
   }
@@ -144,21 +173,12 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
   private void checkpoints(Rows rows) {
     // The pause keeps the saves within the rate limit.
     Rows.Action pause = () -> TimeUnit.MILLISECONDS.sleep(110);
-    rows.changes("Java: save a checkpoint", pause, () -> save(1), () -> {});
+    rows.changes("Java: save a checkpoint", pause, () -> workload.saveCheckpoints(1), () -> {});
     rows.changes(
-        "Java: save a checkpoint of each local shard", pause, () -> save(Long.MAX_VALUE), () -> {});
-  }
-
-  private void save(long limit) throws Exception {
-    Map<String, String> values = Map.of("offset", "" + System.nanoTime());
-    CompletableFuture<?>[] saves =
-        workload.activeShards.values().stream()
-            .limit(limit)
-            .map(Activation::checkpoints)
-            .map(one -> one.saveAsync(values).toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new);
-    Preconditions.checkState(saves.length > 0, "no shard is active here");
-    CompletableFuture.allOf(saves).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        "Java: save a checkpoint of each local shard",
+        pause,
+        () -> workload.saveCheckpoints(Long.MAX_VALUE),
+        () -> {});
   }
 
   private void additions(Rows rows, String what, int count) {
@@ -179,7 +199,13 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
                   node.status().resources().stream()
                       .noneMatch(one -> one.id().startsWith("added")));
         };
-    rows.changes("Java: add " + what, () -> {}, add, remove);
-    rows.changes("Java: remove " + what, add, remove, () -> {});
+    // Each addition is undone by a removal, so one pass gives both rows.
+    List<Double> removals = new ArrayList<>();
+    rows.changes("Java: add " + what, () -> {}, add, () -> removals.add(Rows.time(remove)));
+    if (removals.isEmpty()) {
+      rows.changes("Java: remove " + what, add, remove, () -> {});
+    } else {
+      rows.report("Java: remove " + what, removals);
+    }
   }
 }

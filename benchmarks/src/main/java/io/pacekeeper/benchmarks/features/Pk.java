@@ -1,5 +1,6 @@
 package io.pacekeeper.benchmarks.features;
 
+import com.google.common.base.Preconditions;
 import com.google.common.base.Splitter;
 import io.pacekeeper.benchmarks.failover.Waits;
 import io.pacekeeper.programs.ChildJvm;
@@ -46,6 +47,12 @@ record Pk(List<String> program, Path archives, Site site) {
             ProcessHandle.allProcesses()
                 .flatMap(process -> process.info().commandLine().stream())
                 .noneMatch(line -> line.contains("-XX:SharedArchiveFile=new.jsa")));
+  }
+
+  /** Runs a command like {@link #run}, and also throws if it finds nothing to change. */
+  void change(String line, String text) throws Exception {
+    String output = run(line, text);
+    Preconditions.checkState(!output.contains("nothing changed"), "pk %s: %s", line, output);
   }
 
   /** Returns the output of a command, or throws unless it succeeds and prints this text. */

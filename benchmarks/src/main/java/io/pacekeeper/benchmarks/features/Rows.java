@@ -2,10 +2,12 @@ package io.pacekeeper.benchmarks.features;
 
 import com.google.common.base.Stopwatch;
 import io.pacekeeper.benchmarks.failover.Summary;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -15,7 +17,7 @@ import java.util.function.Consumer;
  */
 record Rows(Options options, Action settle, Consumer<Figure> figures) {
   private static final int MIN_MILLIS = 500;
-  private static final int MAX_READ_MILLIS = 2000;
+  private static final int MAX_READ_MILLIS = 1500;
   private static final int MAX_CHANGE_MILLIS = 1000;
 
   /** Something that throws unless it has succeeded. */
@@ -36,6 +38,48 @@ record Rows(Options options, Action settle, Consumer<Figure> figures) {
 
   void reads(String row, Action action) {
     measure(row, true, () -> time(action));
+  }
+
+  /**
+   * Times a read whose answer a cache keeps for so long. Real callers come less often, so each
+   * repetition first waits until the cache has expired.
+   */
+  void uncachedReads(String row, Duration cached, Action action) {
+    AtomicBoolean warm = new AtomicBoolean();
+    measure(
+        row,
+        true,
+        () -> {
+          // There are too few repetitions for the median to hide the loading of classes.
+          if (!warm.getAndSet(true)) {
+            action.run();
+          }
+          TimeUnit.MILLISECONDS.sleep(cached.toMillis() + 50);
+          return time(action);
+        });
+  }
+
+  /**
+   * Times a change that cannot be repeated. Later rows need it, so it is also made if the options
+   * do not choose its row.
+   */
+  void once(String row, Action action) throws Exception {
+    if (wants(row)) {
+      try {
+        report(row, List.of(time(action)));
+      } catch (Exception e) {
+        fail(row, false, e);
+      }
+    } else {
+      action.run();
+    }
+  }
+
+  /** Reports the times of a change that the caller has measured. */
+  void report(String row, List<Double> times) {
+    if (wants(row)) {
+      figures.accept(new Figure(row, false, Summary.of(times).median()));
+    }
   }
 
   /** Times an action that leaves the cluster ready for the same action. */
@@ -79,9 +123,13 @@ record Rows(Options options, Action settle, Consumer<Figure> figures) {
           < (times.size() < options.repetitions() ? maxMillis : MIN_MILLIS));
       figures.accept(new Figure(row, reads, Summary.of(times).median()));
     } catch (Exception | AssertionError e) {
-      System.err.println(row + " has failed: " + e);
-      figures.accept(new Figure(row, reads, Double.NaN));
+      fail(row, reads, e);
     }
+  }
+
+  private void fail(String row, boolean reads, Throwable cause) {
+    System.err.println(row + " has failed: " + cause);
+    figures.accept(new Figure(row, reads, Double.NaN));
   }
 
   /** Returns an answer, or throws if it lacks this text. */

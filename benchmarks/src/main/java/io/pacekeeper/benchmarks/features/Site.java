@@ -1,5 +1,6 @@
 package io.pacekeeper.benchmarks.features;
 
+import com.google.common.collect.Iterables;
 import com.google.common.io.Closer;
 import io.pacekeeper.benchmarks.failover.DrivenJvm;
 import io.pacekeeper.benchmarks.failover.EnsembleServer;
@@ -33,7 +34,7 @@ final class Site implements AutoCloseable {
   private final @Nullable PostgresServer postgres;
   private final Closer closer = Closer.create();
   private final Map<String, DrivenJvm> jvms = new HashMap<>();
-  private int copies;
+  private int names;
 
   Site(String kind, int size, Options options, Path folder) throws Exception {
     this.options = options;
@@ -59,7 +60,7 @@ final class Site implements AutoCloseable {
 
   /** Returns the flags of {@code pk} that name a new, empty store. */
   String emptyStore() throws SQLException {
-    String name = "copy" + ++copies;
+    String name = "copy" + ++names;
     if (postgres == null) {
       return "--chroot /" + name;
     }
@@ -67,7 +68,19 @@ final class Site implements AutoCloseable {
     return "--store " + url(postgres, name);
   }
 
-  /** Starts two nodes at once, and then times the third, as in a rollout. */
+  /** Returns the arguments of {@code pk access grant} that name a new user. */
+  String newUser() throws IOException, SQLException {
+    if (postgres != null) {
+      return postgres.newLogin();
+    }
+    Files.writeString(folder.resolve("user.secret"), PASSWORD);
+    return "user" + ++names + " --password-file user.secret";
+  }
+
+  /**
+   * Starts two nodes at once, and then times the third, as in a rollout. In the end, the shards are
+   * spread over all three, and each has a checkpoint.
+   */
   void start(Rows rows) throws Exception {
     List<DrivenJvm> first = List.of(launch("node1"), launch("node2"));
     for (DrivenJvm jvm : first) {
@@ -76,11 +89,12 @@ final class Site implements AutoCloseable {
     settle();
     Waits.awaitIdleJvms();
     double millis = Rows.time(() -> launch("node3").hear(Application.SAYS));
-    String row = "start of a Spring application, until it has joined";
-    if (rows.wants(row)) {
-      rows.figures().accept(new Figure(row, false, millis));
-    }
+    rows.report("start of a Spring application, until it has joined", List.of(millis));
     settle();
+    ask("node1", Application.SPREAD);
+    for (String node : Workload.NODES) {
+      ask(node, Application.SAVE);
+    }
   }
 
   private DrivenJvm launch(String name) throws IOException {
@@ -107,18 +121,28 @@ final class Site implements AutoCloseable {
 
   /** Waits until everything is active, and returns the DC. */
   String settle() throws InterruptedException {
-    return ask(Application.SETTLE);
+    return ask("node1", Application.SETTLE);
   }
 
   /** Returns a node on which a service, or its primary, is not active. */
   String otherNode(String service) throws InterruptedException {
-    return JavaRows.other(ask(Application.LOCATE + " " + service));
+    return JavaRows.other(nodeOf(service));
   }
 
-  private String ask(String line) throws InterruptedException {
-    DrivenJvm jvm = Objects.requireNonNull(jvms.get("node1"));
+  /** Lets a service fail once, and waits until it is active again. */
+  void fail(String service) throws InterruptedException {
+    ask(nodeOf(service), Application.FAIL + " " + service);
+  }
+
+  private String nodeOf(String service) throws InterruptedException {
+    return ask("node1", Application.LOCATE + " " + service);
+  }
+
+  /** Returns the last word of the answer. */
+  private String ask(String node, String line) throws InterruptedException {
+    DrivenJvm jvm = Objects.requireNonNull(jvms.get(node));
     jvm.say(line);
-    return jvm.hear(Application.SAYS, Application.PATIENCE).get(1);
+    return Iterables.getLast(jvm.hear(Application.SAYS, Application.PATIENCE));
   }
 
   /** Has the DC measure the calls of an application. */

@@ -1,20 +1,30 @@
 package io.pacekeeper.benchmarks.features;
 
+import static java.util.Objects.requireNonNull;
+
+import io.pacekeeper.api.Role;
 import io.pacekeeper.runtime.NodeBuilder;
 import io.pacekeeper.testkit.junit.TestCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** The steps of a test with three nodes in memory. Each ends when everything is active. */
 record TestKitRows(Workload workload) {
   void measure(Rows rows) {
-    AtomicReference<TestCluster> cluster = new AtomicReference<>();
+    AtomicReference<TestCluster> newest = new AtomicReference<>();
+    Supplier<TestCluster> cluster = () -> requireNonNull(newest.get());
     Consumer<NodeBuilder<?>> application = node -> workload.resources.forEach(node::resource);
     Rows.Action start =
         () -> {
-          cluster.set(TestCluster.inMemory(Workload.NODES.size()));
+          newest.set(TestCluster.inMemory(3));
           cluster.get().start(application);
-          awaitAll(cluster.get());
+          awaitAll(cluster.get(), 3);
         };
     Rows.Action close = () -> cluster.get().close();
     rows.changes("test kit: start", () -> {}, start, close);
@@ -26,7 +36,7 @@ record TestKitRows(Workload workload) {
           String node = cluster.get().awaitActive(service);
           cluster.get().crash(node);
           cluster.get().awaitMove(service, node);
-          awaitAll(cluster.get());
+          awaitAll(cluster.get(), 2);
         },
         close);
     rows.changes(
@@ -34,13 +44,32 @@ record TestKitRows(Workload workload) {
         start,
         () -> {
           cluster.get().rollOut(application);
-          awaitAll(cluster.get());
+          awaitAll(cluster.get(), 3);
         },
         close);
   }
 
-  private void awaitAll(TestCluster cluster) {
-    workload.primaries.forEach(cluster::awaitPrimary);
-    workload.resources.forEach(one -> cluster.await(() -> !cluster.activeOn(one.id()).isEmpty()));
+  /** Waits for each service, job, shard and primary, and for a replica on each live node. */
+  private void awaitAll(TestCluster cluster, int liveNodes) {
+    List<String> names = new ArrayList<>();
+    workload.resources.forEach(one -> names.add(one.id()));
+    for (String shards : workload.shards) {
+      IntStream.range(0, workload.size).forEach(i -> names.add(shards + ":" + i));
+    }
+    List<BooleanSupplier> conditions = new ArrayList<>();
+    names.forEach(name -> conditions.add(() -> !cluster.activeOn(name).isEmpty()));
+    for (String id : workload.primaries) {
+      conditions.add(() -> cluster.activeOn(id).size() == liveNodes && hasPrimary(cluster, id));
+    }
+    // The test kit checks a condition after each event, so one for everything would take most of
+    // the time. The loop catches a resource that has stopped during the wait for another.
+    while (!conditions.stream().allMatch(BooleanSupplier::getAsBoolean)) {
+      conditions.forEach(cluster::await);
+    }
+  }
+
+  private static boolean hasPrimary(TestCluster cluster, String id) {
+    return cluster.activeOn(id).stream()
+        .anyMatch(node -> cluster.node(node).role(id).equals(Optional.of(Role.PROMOTED)));
   }
 }

@@ -1,6 +1,7 @@
 package io.pacekeeper.benchmarks.features;
 
 import static io.pacekeeper.benchmarks.features.Rows.expect;
+import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
 final class WebRows {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern ADDRESS = Pattern.compile("http://[\\w.]+:\\d+(?=/)");
+
+  /** How long the page keeps the checkpoints of the jobs. */
+  private static final Duration JOBS_CACHE = Duration.ofSeconds(2);
 
   private final HttpClient client =
       HttpClient.newBuilder()
@@ -73,8 +77,8 @@ final class WebRows {
     rows.reads("page: /", () -> expect("<html", get("/")));
     rows.reads("page: /session", () -> expect(site.user, get("/session")));
     rows.reads("page: /events, until the cluster is shown", () -> awaitEvent(service));
-    rows.reads("page: /jobs", () -> expect(job, get("/jobs")));
-    rows.reads("page: /job", () -> expect(job, get("/job?id=" + job)));
+    rows.uncachedReads("page: /jobs", JOBS_CACHE, () -> expect(job, get("/jobs")));
+    rows.uncachedReads("page: /job", JOBS_CACHE, () -> expect(job, get("/job?id=" + job)));
     rows.reads("page: /explain", () -> expect("chosen", get("/explain?resource=" + service)));
     rows.reads(
         "page: /preview of a standby",
@@ -84,14 +88,15 @@ final class WebRows {
     rows.changes(
         "page: /change, a disable",
         () -> change.set(previewed("disable", service)),
-        () -> post("/change", change.get()),
+        () -> post("/change", requireNonNull(change.get())),
         // The stop may still be under way, and would outdate a preview on the page.
         () -> pk.run("resource enable --everybody " + service, ""));
     rows.changes(
         "page: /begin and /result, a restart",
         () -> change.set(previewed("restart", service)),
         () -> {
-          String result = "/result?id=" + post("/begin", change.get()).path("id").asText();
+          String result =
+              "/result?id=" + post("/begin", requireNonNull(change.get())).path("id").asText();
           Waits.await("the restart", () -> !state(result).equals("going"));
           expect("done", state(result));
         },

@@ -1,5 +1,6 @@
 package io.pacekeeper.benchmarks.features;
 
+import com.google.common.base.Preconditions;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Resource;
@@ -13,11 +14,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 /** The services, jobs and shards of a cluster. Each JVM draws the same ones from the seed. */
 final class Workload {
   static final List<String> NODES = List.of("node1", "node2", "node3");
+
+  /** The key of the checkpoint that each shard saves. */
+  static final String OFFSET = "offset";
 
   final int size;
   final List<Resource> resources = new ArrayList<>();
@@ -31,7 +37,7 @@ final class Workload {
   final List<String> shards = new ArrayList<>();
 
   /** The shards that are active in this JVM. */
-  final Map<Object, Activation> activeShards = new ConcurrentHashMap<>();
+  private final Map<Object, Activation> activeShards = new ConcurrentHashMap<>();
 
   private final Random random;
   private int names;
@@ -105,10 +111,48 @@ final class Workload {
   boolean isComplete(ClusterStatus status) {
     List<ClusterStatus.Activity> all =
         status.resources().stream().flatMap(resource -> resource.active().stream()).toList();
-    long replicas = (status.nodes().size() - 1L) * primaries.size();
+    long nodes = status.nodes().stream().filter(node -> !node.standby()).count();
+    long replicas = (nodes - 1) * primaries.size();
     return all.size() == 4L * size + replicas
         && all.stream().allMatch(one -> one.phase() == ClusterStatus.Phase.STARTED)
         && all.stream().filter(one -> one.role() == Role.PROMOTED).count() == primaries.size();
+  }
+
+  /** Returns whether each node has a third of the shards of each service. */
+  boolean isSpread(ClusterStatus status) {
+    return shards.stream()
+        .allMatch(id -> NODES.stream().allMatch(node -> count(status, id, node) >= size / 3));
+  }
+
+  private static long count(ClusterStatus status, String shards, String node) {
+    return status.resources().stream()
+        .filter(one -> one.id().startsWith(shards + ":"))
+        .flatMap(one -> one.active().stream())
+        .filter(one -> one.node().equals(node))
+        .count();
+  }
+
+  /** Saves a checkpoint for at most so many of the shards in this JVM. */
+  void saveCheckpoints(long limit) throws Exception {
+    Map<String, String> values = Map.of(OFFSET, "" + System.nanoTime());
+    CompletableFuture<?>[] saves =
+        activeShards.values().stream()
+            .limit(limit)
+            .map(one -> one.checkpoints().saveAsync(values).toCompletableFuture())
+            .toArray(CompletableFuture<?>[]::new);
+    Preconditions.checkState(saves.length > 0, "no shard is active here");
+    CompletableFuture.allOf(saves).get(1, TimeUnit.MINUTES);
+  }
+
+  /** Throws unless this is the number of all shards. */
+  void expectAllShards(long saved) {
+    Preconditions.checkState(saved == 2L * size, "%s shards have a checkpoint", saved);
+  }
+
+  /** Throws unless a rebalance moves services or jobs. Moves of shards are far cheaper to find. */
+  static void expectMoves(Object answer) {
+    String moves = Rows.expect(" to node3", answer);
+    Preconditions.checkState(!moves.contains("-shards"), "shards are moved: %s", moves);
   }
 
   private static final class Replica implements ResourceAgent {
