@@ -47,7 +47,7 @@ final class ConstraintList implements Callable<Integer> {
   @Option(names = "--full", description = "Also shows where each comes from.")
   private boolean full;
 
-  @Option(names = "--json", description = "Prints JSON. See docs/pk.md.")
+  @Option(names = "--json", description = "Prints JSON. See docs/json.md.")
   private boolean json;
 
   @Override

@@ -54,7 +54,7 @@ final class ResourceConfig implements Callable<Integer> {
       description = "The resources or groups; by default everything.")
   private @Nullable List<String> resources;
 
-  @Option(names = "--json", description = "Prints JSON. See docs/pk.md.")
+  @Option(names = "--json", description = "Prints JSON. See docs/json.md.")
   private boolean json;
 
   @Option(

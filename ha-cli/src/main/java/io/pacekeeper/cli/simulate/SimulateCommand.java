@@ -74,7 +74,7 @@ public final class SimulateCommand implements Callable<Integer> {
       description = "Prints the score of each resource on each node instead.")
   private boolean scores;
 
-  @Option(names = "--json", description = "Prints the decision as JSON instead. See docs/pk.md.")
+  @Option(names = "--json", description = "Prints the decision as JSON instead. See docs/json.md.")
   private boolean json;
 
   @Option(

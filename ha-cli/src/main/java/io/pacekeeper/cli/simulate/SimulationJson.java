@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A simulation as JSON, for programs. The number {@code schema} grows when something that was there
- * changes its name or its meaning. Described field by field in {@code docs/pk.md}.
+ * changes its name or its meaning. Described field by field in {@code docs/json.md}.
  */
 final class SimulationJson {
   private static final int SCHEMA = 1;

@@ -67,7 +67,7 @@ public final class HistoryCommand implements Callable<Integer> {
       description = "Only events since then, such as 10m (ago) or 2026-01-31T12:00:00Z.")
   private @Nullable String since;
 
-  @Option(names = "--json", description = "Prints JSON. See docs/pk.md.")
+  @Option(names = "--json", description = "Prints JSON. See docs/json.md.")
   private boolean json;
 
   @Override

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The JSON output of {@code pk status} and {@code pk history}. The number {@code schema} is raised
  * when an existing field changes its name or its meaning; new fields may be added at any time.
- * {@code docs/pk.md} describes the formats, and {@link ClusterStatus} the fields of the status.
+ * {@code docs/json.md} describes the formats, and {@link ClusterStatus} the fields of the status.
  */
 final class JsonOutput {
   private static final int SCHEMA = 2;

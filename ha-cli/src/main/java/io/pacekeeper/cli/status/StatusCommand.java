@@ -53,7 +53,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Option(
       names = "--json",
-      description = "Prints JSON; with --watch one line for each change. See docs/pk.md.")
+      description = "Prints JSON; with --watch one line for each change. See docs/json.md.")
   private boolean json;
 
   @Option(names = "--watch", description = "Shows every change, until interrupted.")
@@ -168,7 +168,7 @@ public final class StatusCommand implements Callable<Integer> {
     @Spec private CommandSpec spec;
     @ParentCommand private StatusCommand parent;
 
-    @Option(names = "--json", description = "Prints JSON. See docs/pk.md.")
+    @Option(names = "--json", description = "Prints JSON. See docs/json.md.")
     private boolean json;
 
     @Override

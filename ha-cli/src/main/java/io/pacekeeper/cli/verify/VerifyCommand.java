@@ -28,7 +28,7 @@ public final class VerifyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @ParentCommand private RootCommand pk;
 
-  @Option(names = "--json", description = "Prints JSON. See docs/pk.md.")
+  @Option(names = "--json", description = "Prints JSON. See docs/json.md.")
   private boolean json;
 
   @Override
