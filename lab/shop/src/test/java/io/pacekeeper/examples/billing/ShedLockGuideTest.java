@@ -306,7 +306,7 @@ class ShedLockGuideTest {
   void aFailingJobMovesFromSpringsMeterToTheOneThatTheGuideNames() throws Exception {
     startDatabase();
     reportFails = true;
-    String springs = inGuide("alerts on the meter `(.*?)`").get(0);
+    String springs = inGuide("alerts on the metric `(.*?)`").get(0);
     String ours = inGuide("alert on `(.*?)`").get(0);
     String result = inGuide("the tag `result=(.*?)`").get(0);
     try (var old = start("old", withShedLock(), NO_STARTER)) {
