@@ -94,7 +94,8 @@ record PkRows(Pk pk, Rows rows, Workload workload) {
       return;
     }
     String node = JavaRows.other(pk.site().settle());
-    rows.once(standbyRow, () -> pk.change("node standby " + node + " --wait", "started on"));
+    String drained = "no resource is active on " + node;
+    rows.once(standbyRow, () -> pk.change("node standby " + node + " --wait", drained));
     pk.site().settle();
     rows.once(fenceRow, () -> pk.change("fence node " + node, node + " will be fenced"));
     rows.reads(historyRow, () -> pk.run("fence history", node + ": "));
