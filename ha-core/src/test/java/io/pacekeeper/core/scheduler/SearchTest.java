@@ -27,6 +27,22 @@ class SearchTest {
         .isGreaterThan(1);
   }
 
+  @Test
+  void theCheckForEndlessMovesDecidesEachStateOfAMoveOnce() {
+    Cib cib =
+        cib(
+            """
+            node node1
+            node node2
+            resource a
+            location a node2 1000
+            state a node1 started
+            """);
+
+    // The states are: on node1, stopped, and on node2.
+    assertThat(Scheduler.schedule(cib, Scenario.NOW).enginePasses()).isEqualTo(3);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4, 5, 8})
   void whateverTheBudgetIsTheDecisionStartsWhatIsLostAndWhatIsDueAgain(int budget) {

@@ -65,18 +65,19 @@ final class OscillationDetector {
     if (!canLeadBack(decided)) {
       return null;
     }
+    CachedTrials trials = new CachedTrials(decided, search);
     // The DC decides again after each report, so a decision can be carried out in part.
     List<Function<SchedulingResult, Set<Step>>> parts =
         List.of(
             SchedulingResult::steps,
             OscillationDetector::next,
             OscillationDetector::ordered,
-            next -> orderedWhileStopping(next, search));
+            next -> orderedWhileStopping(next, trials));
     boolean numbered =
         decided.decisionIndex().resources.stream().anyMatch(ResourceDefinition::isGloballyUnique);
     return parts.stream()
         .limit(decided.steps().size() > MAX_FOLLOWED ? 1 : parts.size() - (numbered ? 0 : 1))
-        .map(part -> walk(decided, search, part))
+        .map(part -> walk(decided, trials, part))
         .filter(Objects::nonNull)
         .findFirst()
         .orElse(null);
@@ -88,7 +89,7 @@ final class OscillationDetector {
    * @param part selects the steps to carry out before the next decision
    */
   private static @Nullable Circle walk(
-      SchedulingResult decided, Search search, Function<SchedulingResult, Set<Step>> part) {
+      SchedulingResult decided, CachedTrials trials, Function<SchedulingResult, Set<Step>> part) {
     // Omits the present state, whose running actions and failures do not recur.
     List<Map<Placement, Phase>> states = new ArrayList<>();
     List<Placement> ended = new ArrayList<>();
@@ -116,7 +117,7 @@ final class OscillationDetector {
       }
       states.add(state);
       endedBefore.add(ended.size());
-      next = search.trial(then, decided);
+      next = trials.decide(then);
     }
     return null;
   }
@@ -176,7 +177,7 @@ final class OscillationDetector {
    * the place of a numbered instance again. The engine may place an instance that is stopping
    * elsewhere than one that runs or has stopped.
    */
-  private static Set<Step> orderedWhileStopping(SchedulingResult decided, Search search) {
+  private static Set<Step> orderedWhileStopping(SchedulingResult decided, CachedTrials trials) {
     Cib cib = decided.cib();
     DecisionIndex decisionIndex = decided.decisionIndex();
     Set<Step> steps = ordered(decided);
@@ -201,7 +202,7 @@ final class OscillationDetector {
             return node.withResources(states);
           });
     }
-    SchedulingResult meanwhile = search.trial(cib.withNodes(nodes), decided);
+    SchedulingResult meanwhile = trials.decide(cib.withNodes(nodes));
     List<Step> back =
         ordered(meanwhile).stream()
             .filter(step -> step.operation() == Operation.START)
