@@ -38,13 +38,17 @@ public record ClusterSimulation(
     text.section("Transition Summary", summaryLines(changed.cib(), first));
     Cib revised = changed.cib();
     String title = "Executing Cluster Transition";
-    for (PlayedDecision step : PlayedDecision.sequence(revised, now, Scheduler::schedule)) {
+    int made = 0;
+    for (PlayedDecision step : PlayedDecision.beginningWith(first.transition(), revised, now)) {
+      made++;
       text.section(title, step.played().lines());
       title = "Executing the Transition that follows";
       revised = step.played().cib();
     }
     text.append("\n").append(StatusLines.of(revised, "Revised Cluster Status"));
-    boolean complete = Scheduler.schedule(revised, now).actions().isEmpty();
+    // A sequence ends before the limit only if the cluster has come to rest.
+    boolean complete =
+        made < PlayedDecision.MAX_DECISIONS || Scheduler.schedule(revised, now).actions().isEmpty();
     return new ClusterSimulation(changed.cib(), first, revised, text.toString(), complete);
   }
 
