@@ -50,10 +50,11 @@ public record MoveResource(
 
     ResourceLocation location = MoveConstraints.move(view, target, to, until(view, caller));
     ChangeNote note = caller.note(view, "move of " + resource + " to " + to);
-    Forecast forecast = MoveConstraints.requirePossible(view, location, note);
+    ClusterView moved = MoveConstraints.requirePossible(view, location, note);
     if (!sticky) {
-      MoveConstraints.requireStays(view, location, note);
+      MoveConstraints.requireStays(view, moved, location, note);
     }
+    Forecast forecast = moved.forecast();
     List<String> moving = active.stream().filter(id -> to.equals(forecast.nodeOf(id))).toList();
     List<String> messages = new ArrayList<>();
     active.stream()

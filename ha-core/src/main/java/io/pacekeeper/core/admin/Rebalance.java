@@ -118,7 +118,7 @@ public record Rebalance(int maxMoves) implements Verb {
           MoveConstraints.rebalance(move.resource(), move.to(), Relocation.expiry(view, caller));
       // The cluster may have changed since the moves were chosen.
       Forecast forecast =
-          MoveConstraints.requirePossible(view, location, caller.note(view, "question"));
+          MoveConstraints.requirePossible(view, location, caller.note(view, "question")).forecast();
       List<String> moving = new ArrayList<>(List.of(move.resource()));
       move.along().stream()
           .filter(id -> move.to().equals(forecast.nodeOf(id)))

@@ -24,6 +24,9 @@ import io.pacekeeper.core.node.NodeReading;
 import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.protocol.GroupName;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.Scheduler;
+import io.pacekeeper.core.scheduler.Transition;
+import io.pacekeeper.core.whatif.PlayedDecision;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -51,6 +54,10 @@ public final class ClusterView {
   /** Made on demand, because a preview or a move looks at several views only to decide them. */
   private final Supplier<Shown> shown;
 
+  // Cached, because a command's checks ask one view several times, and each decision is costly.
+  private final Supplier<Forecast> forecast;
+  private final Supplier<Cib> atRest;
+
   private record Shown(ClusterStatus status, @Nullable Instant nextWarning) {}
 
   private ClusterView(
@@ -60,6 +67,9 @@ public final class ClusterView {
     this.now = now;
     this.documents = documents;
     this.shown = Suppliers.memoize(shown::get);
+    Supplier<Transition> transition = Suppliers.memoize(() -> Scheduler.schedule(cib, now));
+    this.forecast = Suppliers.memoize(() -> Forecast.of(transition.get()));
+    this.atRest = Suppliers.memoize(() -> PlayedDecision.atRest(transition.get(), cib, now));
   }
 
   /** Creates the view of a cluster in ZooKeeper. See {@link #of(String, Collection, Instant)}. */
@@ -203,7 +213,12 @@ public final class ClusterView {
 
   /** Returns what the scheduler would do now. */
   public Forecast forecast() {
-    return Forecast.of(cib, now);
+    return forecast.get();
+  }
+
+  /** Returns the cluster after the scheduler has done all that it would do. */
+  public Cib atRest() {
+    return atRest.get();
   }
 
   /** Returns the view of the same cluster with one document changed. */

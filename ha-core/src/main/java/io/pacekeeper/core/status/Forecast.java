@@ -32,7 +32,10 @@ public record Forecast(List<String> actions, SortedMap<String, String> assignmen
 
   /** Returns what the cluster would do if this were so. */
   public static Forecast of(Cib cib, Instant now) {
-    Transition transition = Scheduler.schedule(cib, now);
+    return of(Scheduler.schedule(cib, now));
+  }
+
+  static Forecast of(Transition transition) {
     List<String> lines = new ArrayList<>();
     for (Action action : transition.actions()) {
       if (action instanceof ResourceAction of) {

@@ -82,6 +82,17 @@ class ClusterViewTest {
   }
 
   @Test
+  void aViewIsDecidedOnceHoweverOftenACommandAsks() {
+    ClusterView view = SampleDocuments.of("ledger").withNode("node1").view();
+
+    assertThat(view.forecast()).isSameAs(view.forecast());
+    assertThat(view.atRest()).isSameAs(view.atRest());
+    assertThat(view.atRest().nodes())
+        .hasEntrySatisfying(
+            "node1", node -> assertThat(node.resource("ledger").phase()).isEqualTo(Phase.STARTED));
+  }
+
+  @Test
   void theLastChangeMayBeOfANode() {
     ChangeNote before = new ChangeNote("ann", "pk node unstandby", NOW.minusSeconds(99));
     ChangeNote after = new ChangeNote("bob", "pk node standby", NOW.minusSeconds(5));
