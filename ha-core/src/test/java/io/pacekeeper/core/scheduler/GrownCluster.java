@@ -29,6 +29,7 @@ final class GrownCluster {
   private final int nodes;
   private final List<String> lines = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
+  private final List<String> withoutCode = new ArrayList<>();
   private final Map<String, Instant> delays = new HashMap<>();
 
   /** The higher, the rarer is anything unusual. Most moves in a calm cluster have a small part. */
@@ -42,12 +43,21 @@ final class GrownCluster {
     if (oneIn(6)) {
       lines.add("options placement=" + oneOf("utilization", "balanced", "minimal"));
     }
-    for (int n = 1; n <= nodes; n++) {
-      String late = n == nodes || (n > 2 && oneIn(2)) ? LATE : "";
-      lines.add("node n%s capacity=cpu:%s zone=%s%s".formatted(n, 9 + n, oneOf("a", "b"), late));
-    }
+    lines.add("ticket site " + oneOf("granted", "granted", "revoked"));
     for (int i = 3 + random.nextInt(14); i > 0; i--) {
       draw(name(i));
+    }
+    for (int n = 1; n <= nodes; n++) {
+      String late = n == nodes || (n > 2 && oneIn(2)) ? LATE : "";
+      String without =
+          n > 1 && !withoutCode.isEmpty() && oneIn(2)
+              ? " without=" + String.join(",", withoutCode)
+              : "";
+      // Nodes come first, because other lines name them.
+      lines.add(
+          n - 1,
+          "node n%s capacity=cpu:%s zone=%s%s%s"
+              .formatted(n, 9 + n, oneOf("a", "b"), without, late));
     }
   }
 
@@ -127,7 +137,7 @@ final class GrownCluster {
       case 7 -> resource(id, oneOf("cloned", "cloned=2", "cloned interleave", "unique=3:2"));
       case 8 -> {
         resource(id, "shards=" + (2 + random.nextInt(7)));
-        delays.put(id, Scenario.NOW.plusSeconds(30));
+        delays.put(id, Scenario.NOW.plusSeconds(oneIn(3) ? -30 : 30));
       }
       default -> resource(id, "");
     }
@@ -166,6 +176,15 @@ final class GrownCluster {
             + (oneIn(2) ? " takes=cpu:" + random.nextInt(3) : ""));
     if (oneIn(5)) {
       lines.add("location " + id + " " + node() + " " + oneOf("3", "50", "-1", "-INFINITY"));
+    }
+    if (oneIn(2 * calm)) {
+      lines.add("location " + id + " " + oneOf("20", "-INFINITY") + " if zone eq a");
+    }
+    if (oneIn(2 * calm)) {
+      lines.add("needs " + id + " site " + oneOf("stop", "freeze"));
+    }
+    if (oneIn(2 * calm)) {
+      withoutCode.add(id);
     }
     if (oneIn(calm) && !kind.startsWith("shards") && !kind.startsWith("unique")) {
       lines.add(
