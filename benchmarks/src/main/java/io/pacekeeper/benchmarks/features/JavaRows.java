@@ -72,10 +72,10 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
     // Until the DC has built its first status in the background, both would answer without it.
     Waits.await("a recent status", () -> node.recentStatus().isPresent());
     PrometheusMeterRegistry registry = context.getBean(PrometheusMeterRegistry.class);
-    rows.uncachedReads(
+    rows.pacedReads(
         "Prometheus scrape", STATUS_CACHE, () -> expect(workload.plain.get(0), registry.scrape()));
     HealthEndpoint health = context.getBean(HealthEndpoint.class);
-    rows.uncachedReads(
+    rows.pacedReads(
         "actuator's health",
         STATUS_CACHE,
         () -> {

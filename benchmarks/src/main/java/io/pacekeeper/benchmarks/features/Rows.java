@@ -41,10 +41,10 @@ record Rows(Options options, Action settle, Consumer<Figure> figures) {
   }
 
   /**
-   * Times a read whose answer a cache keeps for so long. Real callers come less often, so each
-   * repetition first waits until the cache has expired.
+   * Times a read that real callers make only now and then. Each repetition first waits a little
+   * longer than {@code pause}, for example until a cache has expired.
    */
-  void uncachedReads(String row, Duration cached, Action action) {
+  void pacedReads(String row, Duration pause, Action action) {
     AtomicBoolean warm = new AtomicBoolean();
     measure(
         row,
@@ -54,7 +54,7 @@ record Rows(Options options, Action settle, Consumer<Figure> figures) {
           if (!warm.getAndSet(true)) {
             action.run();
           }
-          TimeUnit.MILLISECONDS.sleep(cached.toMillis() + 50);
+          TimeUnit.MILLISECONDS.sleep(pause.toMillis() + 50);
           return time(action);
         });
   }

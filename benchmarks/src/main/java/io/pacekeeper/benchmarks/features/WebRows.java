@@ -31,6 +31,9 @@ final class WebRows {
   /** How long the page keeps the checkpoints of the jobs. */
   private static final Duration JOBS_CACHE = Duration.ofSeconds(2);
 
+  /** A closed stream counts as a viewer until a heartbeat fails, and the viewers are limited. */
+  private static final Duration STREAM_PAUSE = Duration.ofMillis(50);
+
   private final HttpClient client =
       HttpClient.newBuilder()
           .version(HttpClient.Version.HTTP_1_1)
@@ -76,9 +79,10 @@ final class WebRows {
         });
     rows.reads("page: /", () -> expect("<html", get("/")));
     rows.reads("page: /session", () -> expect(site.user, get("/session")));
-    rows.reads("page: /events, until the cluster is shown", () -> awaitEvent(service));
-    rows.uncachedReads("page: /jobs", JOBS_CACHE, () -> expect(job, get("/jobs")));
-    rows.uncachedReads("page: /job", JOBS_CACHE, () -> expect(job, get("/job?id=" + job)));
+    rows.pacedReads(
+        "page: /events, until the cluster is shown", STREAM_PAUSE, () -> awaitEvent(service));
+    rows.pacedReads("page: /jobs", JOBS_CACHE, () -> expect(job, get("/jobs")));
+    rows.pacedReads("page: /job", JOBS_CACHE, () -> expect(job, get("/job?id=" + job)));
     rows.reads("page: /explain", () -> expect("chosen", get("/explain?resource=" + service)));
     rows.reads(
         "page: /preview of a standby",
