@@ -24,8 +24,7 @@
     <debezium.version>3.8.0.Final</debezium.version>
     <!-- The version that Debezium uses. -->
     <kafka.version>4.4.0</kafka.version>
-    <!-- Lucene 10 needs Java 21. -->
-    <lucene.version>9.12.3</lucene.version>
+    <lucene.version>10.6.1</lucene.version>
     <!-- The version that Vert.x uses. -->
     <netty.version>4.2.22.Final</netty.version>
     <quartz.version>2.5.2</quartz.version>
@@ -69,7 +68,7 @@
       <dependency>
         <groupId>jakarta.xml.bind</groupId>
         <artifactId>jakarta.xml.bind-api</artifactId>
-        <version>4.0.4</version>
+        <version>4.0.6</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
