@@ -24,7 +24,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: '17'
+          java-version: '25'
+      - name: Install Maven
+        run: ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
       - name: Make the files
         env:
           MAINTAINER: ${{ vars.RELEASE_MAINTAINER }}

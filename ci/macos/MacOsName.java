@@ -3,7 +3,7 @@ public final class MacOsName {
   private MacOsName() {}
 
   public static void premain(String arguments) throws ClassNotFoundException {
-    // JDK 17 chooses this code by the name, and has only that of its own system.
+    // The JDK may choose this code by the name, and has only that of its own system.
     Class.forName("jdk.net.ExtendedSocketOptions");
     System.setProperty("os.name", "Mac OS X");
   }

@@ -11,6 +11,11 @@ runs:
       with:
         distribution: temurin
         java-version: '25'
-    - name: Name JDK 25
+    - uses: actions/setup-node@v6
+      with:
+        node-version: '26'
+    - name: Install Maven
       shell: bash
-      run: echo "JAVA25_HOME=$JAVA_HOME" >>"$GITHUB_ENV"
+      run: |
+        apt-get install -y -qq --no-install-recommends maven libatomic1
+        ci/maven "$RUNNER_TEMP/maven" >>"$GITHUB_PATH"
