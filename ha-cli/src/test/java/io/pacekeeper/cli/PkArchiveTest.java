@@ -42,7 +42,7 @@ class PkArchiveTest {
     Files.copy(Path.of("../pk"), home.resolve("bin/pk"));
     Files.writeString(home.resolve("lib/pk-1.jar"), "");
     Files.writeString(home.resolve("lib/modules"), "");
-    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17\"\n");
+    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25\"\n");
     program(
         "java",
         """

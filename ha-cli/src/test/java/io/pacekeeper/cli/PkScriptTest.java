@@ -66,7 +66,7 @@ class PkScriptTest {
     old(Files.writeString(root.resolve("ha-bom/pom.xml"), "<project/>"));
     old(Files.writeString(root.resolve("pom.xml"), "<project/>"));
     Path home = Files.createDirectories(folder.resolve("jdk/bin")).getParent();
-    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21.0.1\"\n");
+    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.1\"\n");
     program(home.resolve("bin/java"), "printf '%s\\n' \"java $*\"");
     program(
         folder.resolve("mvn"),
@@ -135,7 +135,7 @@ class PkScriptTest {
 
     assertThat(call.err())
         .isEqualTo(
-            "pk: " + home + "/bin/java is version 1.8.0_402: Pacekeeper needs 17 or newer\n");
+            "pk: " + home + "/bin/java is version 1.8.0_402: Pacekeeper needs 25 or newer\n");
     assertThat(call.status()).isEqualTo(1);
   }
 
