@@ -245,6 +245,7 @@ class ThreadsTest {
 
   /** This also finds the threads that libraries start. */
   @Test
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   void aNodeThatRunsHasOnlyKnownThreads(@TempDir Path folder) throws Exception {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
       server.start();

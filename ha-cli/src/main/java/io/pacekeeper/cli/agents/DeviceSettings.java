@@ -85,22 +85,22 @@ final class DeviceSettings {
    * Returns what Pacekeeper does instead of a setting that the vendors of clouds advise, or null.
    */
   private static @Nullable String instead(String agent, String name, String value) {
-    switch (name) {
+    return switch (name) {
       case "pcmk_monitor_timeout", "op.monitor.timeout" -> {
         AttributeValue.duration(value);
-        return "a check may take as long as pcmk_reboot_timeout, or else 20s";
+        yield "a check may take as long as pcmk_reboot_timeout, or else 20s";
       }
       case "pcmk_monitor_retries" -> {
         AttributeValue.number(value);
-        return "after a failed check the device is still called, and the status warns until the next check passes";
+        yield "after a failed check the device is still called, and the status warns until the next check passes";
       }
       case "op.start.timeout", "op.stop.timeout" -> {
         AttributeValue.duration(value);
-        return "a device is neither started nor stopped";
+        yield "a device is neither started nor stopped";
       }
       case "skip_os_shutdown" -> {
         AgentCatalog catalog = AgentCatalog.ofHost();
-        return agent.equals("fence_aws")
+        yield agent.equals("fence_aws")
                 && catalog.has(agent)
                 && !catalog.metadata(agent).takes(name)
             ? "the fence_aws of this host is too old for it, so a stop waits for the operating system"
@@ -108,12 +108,10 @@ final class DeviceSettings {
       }
       case "failure-timeout" -> {
         AttributeValue.duration(value);
-        return "a device has no failcount";
+        yield "a device has no failcount";
       }
-      default -> {
-        return null;
-      }
-    }
+      default -> null;
+    };
   }
 
   private static boolean set(FencingDeviceDefinition.Builder device, String name, String value) {

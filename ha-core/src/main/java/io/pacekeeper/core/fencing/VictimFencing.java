@@ -546,8 +546,9 @@ final class VictimFencing {
       return callUntilNanos;
     }
     if (mustSwitchOn()) {
-      boolean pauses = switchOnAtNanos != null && nowNanos - switchOnAtNanos < 0;
-      return pauses ? switchOnAtNanos : attemptsToSwitchOn.untilNanos();
+      return switchOnAtNanos != null && nowNanos - switchOnAtNanos < 0
+          ? switchOnAtNanos
+          : attemptsToSwitchOn.untilNanos();
     } else if (released || confirmation != null) {
       return Long.MAX_VALUE;
     } else if (nowNanos - dueAtNanos < 0) {

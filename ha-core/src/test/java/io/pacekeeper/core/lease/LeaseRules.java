@@ -97,6 +97,7 @@ final class LeaseRules {
     return readings[version * KINDS + kind];
   }
 
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   int kind(@Nullable Document document) {
     for (int kind = 0; kind < KINDS; kind++) {
       if (documents[kind] == document) {

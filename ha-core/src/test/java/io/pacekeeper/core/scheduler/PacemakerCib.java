@@ -75,6 +75,7 @@ final class PacemakerCib {
     add("</status></cib>");
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // Without arguments, the text is no format.
   private void add(String format, Object... args) {
     xml.append(args.length == 0 ? format : String.format(Locale.ROOT, format, args)).append('\n');
   }

@@ -17,6 +17,7 @@ class FastFailoverTest {
 
   /** Measures processor time, because a busy machine lets every test wait. */
   @Test
+  @SuppressWarnings("JUnitMethodInvoked") // That test is what is measured.
   void aFailoverTestTakesLessThanATenthOfASecond() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long fastest = Long.MAX_VALUE;

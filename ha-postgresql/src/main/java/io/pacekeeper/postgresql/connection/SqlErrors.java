@@ -90,6 +90,7 @@ public final class SqlErrors {
    * not be instantiated". Returns an empty string for an exception that is not the driver's own,
    * because its cause may quote a secret.
    */
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   private static String rootCause(SQLException e) {
     Throwable root = Throwables.getRootCause(e);
     if (!(e instanceof PSQLException) || root instanceof ConnectException) {

@@ -241,6 +241,7 @@ public abstract class ResourceAgentContract {
    * Returns a new agent for the same service object, after {@code first} has started and stopped
    * it.
    */
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   private Instance successorOf(Instance first) throws Exception {
     if (made.size() != 1) {
       return create(); // The test does not use agentOf, so no service object can be reused.

@@ -173,24 +173,22 @@ public final class AccessLists {
   }
 
   private List<ACL> list(String what, Kind kind, int admins, int operators, int observers) {
-    switch (knowledge) {
-      case OPEN -> {
-        return Ids.OPEN_ACL_UNSAFE;
-      }
+    return switch (knowledge) {
+      case OPEN -> Ids.OPEN_ACL_UNSAFE;
       case PROTECTED -> {
         List<ACL> list = new ArrayList<>();
         add(list, Perms.ALL, document.of(Role.NODE));
         add(list, admins, document.of(Role.ADMIN));
         add(list, operators, document.of(Role.OPERATOR));
         add(list, observers, document.of(Role.OBSERVER));
-        return list;
+        yield list;
       }
       default ->
           throw new IllegalStateException(
               what
                   + " does not exist yet, or is too large for one znode: this needs the role "
                   + word(creators(kind)));
-    }
+    };
   }
 
   private static void add(List<ACL> list, int permissions, SortedSet<String> identities) {

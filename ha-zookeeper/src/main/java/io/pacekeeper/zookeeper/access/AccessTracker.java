@@ -83,6 +83,7 @@ public final class AccessTracker {
    *
    * @param done called once, on ZooKeeper's event thread, with {@code OK} or the error
    */
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   public void follow(ZooKeeper zooKeeper, Consumer<Code> done) {
     Follower current = follower;
     if (current == null || current.zooKeeper != zooKeeper) {

@@ -95,6 +95,7 @@ final class ChangeWatcher {
    * Watches survive a reconnect, but not a new handle. Never blocks. It is synchronized because
    * both the controller's thread and the event thread call it.
    */
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   synchronized void apply(ZooKeeper zooKeeper) {
     if (zooKeeper != handle) {
       handle = zooKeeper;
@@ -196,6 +197,7 @@ final class ChangeWatcher {
    * Forgets a watch that may not be set, so that it is retried: on reconnecting if the connection
    * was lost, otherwise after a short delay.
    */
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   private synchronized void notWatched(ZooKeeper zooKeeper, String path, Code code, boolean again) {
     if (zooKeeper != handle) {
       return;
@@ -209,6 +211,7 @@ final class ChangeWatcher {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   private synchronized void askAgain(ZooKeeper zooKeeper, String path) {
     if (connected.get() == zooKeeper && wanted().contains(path) && watched.add(path)) {
       add(zooKeeper, path, true);
@@ -271,6 +274,7 @@ final class ChangeWatcher {
   }
 
   /** Posts a result unless its handle was abandoned: the new handle may have read newer data. */
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   private void pass(ZooKeeper zooKeeper, Input.FromLayer news) {
     if (connected.get() == zooKeeper) {
       mailbox.accept(news);

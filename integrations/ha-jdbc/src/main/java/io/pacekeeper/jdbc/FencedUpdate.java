@@ -58,7 +58,7 @@ public final class FencedUpdate {
    */
   public FencedUpdate set(String assignments, @Nullable Object... values) {
     this.assignments = requireText("set", assignments);
-    assigned = new ArrayList<>(Arrays.asList(values));
+    assigned = Arrays.<@Nullable Object>asList(values.clone());
     return this;
   }
 
@@ -69,7 +69,7 @@ public final class FencedUpdate {
    */
   public FencedUpdate where(String condition, @Nullable Object... values) {
     this.condition = requireText("where", condition);
-    compared = new ArrayList<>(Arrays.asList(values));
+    compared = Arrays.<@Nullable Object>asList(values.clone());
     return this;
   }
 

@@ -74,22 +74,16 @@ final class ResourceReader {
 
   private @Nullable ResourceDefinition resource(Element element, String parent)
       throws InvalidCibException {
-    switch (element.name()) {
-      case "primitive" -> {
-        return primitive(element);
-      }
-      case "group" -> {
-        return group(element);
-      }
-      case "clone", "master" -> {
-        return cloned(element);
-      }
+    return switch (element.name()) {
+      case "primitive" -> primitive(element);
+      case "group" -> group(element);
+      case "clone", "master" -> cloned(element);
       case "bundle" -> throw Refusals.outOfScope("bundle", element.id());
       default -> {
         Refusals.unknown(limits, element, parent);
-        return null;
+        yield null;
       }
-    }
+    };
   }
 
   private GroupDefinition group(Element element) throws InvalidCibException {

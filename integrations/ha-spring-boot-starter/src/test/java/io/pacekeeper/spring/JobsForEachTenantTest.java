@@ -53,7 +53,7 @@ class JobsForEachTenantTest {
   private final List<Integer> failing = new CopyOnWriteArrayList<>();
 
   private boolean bill(Integer tenant) {
-    if (failing.remove(tenant)) {
+    if (failing.remove(/* element */ tenant)) {
       throw new IllegalStateException("no account");
     }
     return billed.add(tenant);

@@ -299,6 +299,7 @@ class KafkaAdapterTest {
 
   @ParameterizedTest
   @CsvSource({"true, false", "false, false", "false, true"})
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   void deadLettersWaitIfTheirHandlerIsTurnedOff(boolean auto, boolean drain) throws Exception {
     contexts.with(
         "pacekeeper.resources.refunds.kafka-listeners=refunds", "auto=" + auto, "drain=" + drain);

@@ -113,6 +113,7 @@ final class AdvisedBean {
   }
 
   /** Returns whether two beans are the same service, such as a proxy and its target. */
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   boolean isSameServiceAs(AdvisedBean other) {
     return target == other.target
         || (target.getClass() == other.target.getClass()

@@ -106,6 +106,7 @@ final class DisabledNode implements HaNode {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   public ClusterAdmin admin() {
     // A bean may keep it from its constructor on, so only its use fails.
     return (ClusterAdmin)

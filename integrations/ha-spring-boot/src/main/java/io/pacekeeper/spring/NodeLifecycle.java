@@ -79,6 +79,7 @@ final class NodeLifecycle
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   public void onApplicationEvent(ContextClosedEvent event) {
     if (event.getApplicationContext() == context) {
       closeNode();

@@ -62,6 +62,7 @@ final class ResourceBean {
   }
 
   /** Has the cluster restart the resource if it is active on an object that Spring destroys. */
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   void destroying(Object object) {
     active.forEach(
         (calls, activation) -> {

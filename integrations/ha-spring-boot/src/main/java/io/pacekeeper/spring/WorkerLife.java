@@ -41,6 +41,7 @@ final class WorkerLife implements SynchronousListener<ApplicationStartedEvent>, 
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   public void onApplicationEvent(ApplicationStartedEvent event) {
     Environment environment = context.getEnvironment();
     if (event.getApplicationContext() != context

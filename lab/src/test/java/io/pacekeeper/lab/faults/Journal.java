@@ -67,6 +67,7 @@ final class Journal {
     return began;
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // This module does not have that annotation.
   void say(String format, Object... arguments) {
     String text = String.format(Locale.ROOT, format, arguments);
     double seconds = (System.nanoTime() - began) / 1e9;

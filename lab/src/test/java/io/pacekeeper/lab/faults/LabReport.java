@@ -303,6 +303,7 @@ record LabReport(List<String> violations, String text) {
         " ", lines.stream().map(line -> line.resource() + ":" + line.token()).toList());
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // This module does not have that annotation.
   private static String format(String format, Object... arguments) {
     return String.format(Locale.ROOT, format, arguments);
   }

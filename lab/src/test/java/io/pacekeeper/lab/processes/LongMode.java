@@ -17,6 +17,7 @@ final class LongMode {
   }
 
   /** Prints a figure, for whoever writes it down. */
+  @SuppressWarnings("AnnotateFormatMethod") // This module does not have that annotation.
   static void result(String format, Object... arguments) {
     System.out.println("RESULT " + String.format(Locale.ROOT, format, arguments));
   }

@@ -162,8 +162,10 @@ class OwnFaultTest {
         node.awaitActive("ledger", TIMEOUT);
       }
       System.out.println("READY");
-      while (busy) {
-        Thread.onSpinWait();
+      if (busy) {
+        while (true) {
+          Thread.onSpinWait();
+        }
       }
       node.whenClosed().toCompletableFuture().join();
     }

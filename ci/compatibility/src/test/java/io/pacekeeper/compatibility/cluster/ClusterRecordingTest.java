@@ -666,7 +666,7 @@ class ClusterRecordingTest {
     try (Stream<Path> files = Files.list(folder.resolve("inputs"))) {
       return files
           .filter(file -> file.toString().endsWith(".json"))
-          .max(Comparator.comparing(file -> file.toFile().lastModified()))
+          .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
           .orElseThrow();
     }
   }

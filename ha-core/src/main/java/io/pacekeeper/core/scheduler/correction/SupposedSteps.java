@@ -30,7 +30,7 @@ public final class SupposedSteps {
   public static Cib after(Cib cib, Collection<Step> steps, DecisionIndex decisionIndex) {
     Map<String, List<Step>> byNode =
         steps.stream()
-            .sorted(Comparator.comparing(step -> IN_ORDER.indexOf(step.operation())))
+            .sorted(Comparator.comparingInt(step -> IN_ORDER.indexOf(step.operation())))
             .collect(Collectors.groupingBy(step -> decisionIndex.nodeName(step.node())));
     SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
     nodes.replaceAll((name, node) -> after(node, byNode.getOrDefault(name, List.of())));

@@ -71,7 +71,7 @@ public record Replicas(
                 Comparator.comparing(Replica::isPromoted)
                     .thenComparing(
                         replica -> !wasReplaced(decisionIndex, r, replica.node(), replica.token()))
-                    .thenComparing(Replica::token)
+                    .thenComparingLong(Replica::token)
                     .reversed())
             .limit(promotion.max())
             .toList();

@@ -67,7 +67,7 @@ public record Vacancies(
             .sorted(
                 Comparator.comparing(Place::promoted)
                     .thenComparing(one -> !Replicas.wasReplaced(index, r, one.node(), one.token()))
-                    .thenComparing(Place::token)
+                    .thenComparingLong(Place::token)
                     .reversed())
             .limit(replicas.max())
             .toList();

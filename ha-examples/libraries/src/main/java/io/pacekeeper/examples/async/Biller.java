@@ -32,6 +32,7 @@ public final class Biller extends VerticleBase {
     return round.otherwiseEmpty(); // A failed round has ended too, and must not fail the stop.
   }
 
+  @SuppressWarnings("NullAway") // Vert.x allows blocking code to return null, but ours does not.
   private void beginRound() {
     if (round.isComplete()) {
       round =

@@ -55,34 +55,26 @@ final class PrimitiveSettings {
     boolean stonith = working.options().stonithEnabled();
     boolean device = primitive.has(ResourceFlag.FENCE_DEVICE);
     String word = primitive.meta("requires");
-    switch (word == null ? "" : word.toLowerCase(Locale.ROOT)) {
-      case "nothing" -> {
-        return Requires.NOTHING;
-      }
-      case "quorum" -> {
-        return Requires.QUORUM;
-      }
-      case "fencing" -> {
-        return Requires.FENCING;
-      }
-      case "unfencing" -> {
-        return device || !stonith ? Requires.QUORUM : Requires.UNFENCING;
-      }
+    return switch (word == null ? "" : word.toLowerCase(Locale.ROOT)) {
+      case "nothing" -> Requires.NOTHING;
+      case "quorum" -> Requires.QUORUM;
+      case "fencing" -> Requires.FENCING;
+      case "unfencing" -> device || !stonith ? Requires.QUORUM : Requires.UNFENCING;
       default -> {
         if (device) {
-          return Requires.QUORUM;
+          yield Requires.QUORUM;
         }
         if (working.unfencingInUse()) {
-          return stonith ? Requires.UNFENCING : Requires.QUORUM;
+          yield stonith ? Requires.UNFENCING : Requires.QUORUM;
         }
         if (stonith) {
-          return Requires.FENCING;
+          yield Requires.FENCING;
         }
-        return working.options().noQuorumPolicy() == NoQuorumPolicy.IGNORE
+        yield working.options().noQuorumPolicy() == NoQuorumPolicy.IGNORE
             ? Requires.NOTHING
             : Requires.QUORUM;
       }
-    }
+    };
   }
 
   private static MultipleActive multipleActive(@Nullable String word) {

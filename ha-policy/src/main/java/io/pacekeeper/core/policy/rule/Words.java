@@ -43,22 +43,17 @@ public final class Words {
     if (text == null) {
       return 0;
     }
-    switch (text) {
-      case "INFINITY", "+INFINITY" -> {
-        return Score.INFINITY;
-      }
-      case "-INFINITY" -> {
-        return -Score.INFINITY;
-      }
-      default -> {
-        return switch (text.toLowerCase(Locale.ROOT)) {
+    return switch (text) {
+      case "INFINITY", "+INFINITY" -> Score.INFINITY;
+      case "-INFINITY" -> -Score.INFINITY;
+      default ->
+        switch (text.toLowerCase(Locale.ROOT)) {
           case "green" -> green;
           case "yellow" -> yellow;
           case "red" -> red;
           default -> clamp(leadingInteger(text));
         };
-      }
-    }
+    };
   }
 
   /** Returns the score that a text means where colours mean nothing. */

@@ -48,6 +48,7 @@ final class Shrinker {
     return CibTree.text(document);
   }
 
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   private static boolean attached(Element element, Document document) {
     for (Node node = element; node != null; node = node.getParentNode()) {
       if (node == document) {

@@ -63,6 +63,7 @@ final class Declarations {
   }
 
   /** Returns the names of the beans that need an adapter, by resource. Creates the lazy ones. */
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   static Map<String, String> annotatedBeans(ConfigurableListableBeanFactory factory) {
     Map<String, String> found = new TreeMap<>();
     for (String name : factory.getBeanNamesForType(Object.class, true, false)) {

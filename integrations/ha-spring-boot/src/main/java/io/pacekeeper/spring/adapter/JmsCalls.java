@@ -83,6 +83,7 @@ final class JmsCalls {
   }
 
   /** An application may set the listener or its error handler late. */
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   void guardListener() {
     if (!guardedErrors.equals(container.getErrorHandler())) {
       errors = container.getErrorHandler();

@@ -32,6 +32,7 @@ final class ListenerPart extends GatedPart {
     return containers.isEmpty() ? null : new ListenerPart(name, lifecycle, gate, containers);
   }
 
+  @SuppressWarnings("ReferenceEquality") // It must be the same object.
   boolean isEndpoint() {
     return containers.get(0).lifecycle() != lifecycle;
   }

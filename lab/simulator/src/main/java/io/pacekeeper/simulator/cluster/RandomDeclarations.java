@@ -75,7 +75,7 @@ public final class RandomDeclarations {
     // The order of the names decides where nothing else does, so it is not that of the constraints.
     List<Integer> numbers = new ArrayList<>(List.of(1, 2, 3, 4, 5, 6, 7));
     for (int units = 1 + random.below(6); units > 0; units--) {
-      int index = numbers.remove(random.below(numbers.size()));
+      int index = numbers.remove(/* index */ random.below(numbers.size()));
       String stem = index + ENDINGS.get(index - 1);
       switch (random.below(8)) {
         case 0, 1 -> drawGroup(stem, false);

@@ -80,7 +80,7 @@ record Comparison(List<Difference> seeds, Trades trades) {
   private static Map<String, List<Difference>> byKind(List<Difference> seeds) {
     Map<String, List<Difference>> groups = new TreeMap<>();
     for (Difference seed :
-        seeds.stream().sorted(Comparator.comparing(each -> each.kinds().size())).toList()) {
+        seeds.stream().sorted(Comparator.comparingInt(each -> each.kinds().size())).toList()) {
       List<String> kinds = seed.kinds().stream().map(Kind::toString).toList();
       add(
           groups,
@@ -106,7 +106,7 @@ record Comparison(List<Difference> seeds, Trades trades) {
   private static Stream<Map.Entry<String, List<Difference>>> mostFirst(
       Map<String, List<Difference>> groups) {
     return groups.entrySet().stream()
-        .sorted(Comparator.comparing(group -> -group.getValue().size()));
+        .sorted(Comparator.comparingInt(group -> -group.getValue().size()));
   }
 
   private static String heading(String verdict, Map.Entry<String, List<Difference>> group) {
