@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <p>In these cases, the first available of these ways ends the process:
  *
  * <ol>
- *   <li>A native exit (status 79), on Java 25 unless native access is denied. Java prints a warning
- *       unless it has {@code --enable-native-access=ALL-UNNAMED}.
+ *   <li>A native exit (status 79), unless native access is denied. Java prints a warning unless it
+ *       has {@code --enable-native-access=ALL-UNNAMED}.
  *   <li>SIGKILL (status 137), on Linux unless the JVM is process 1.
  *   <li>A deliberate SIGBUS (status 135), for process 1 of a container. It needs a writable {@code
  *       java.io.tmpdir} and the module {@code jdk.unsupported}.
@@ -79,7 +79,8 @@ final class JvmHalter implements Halter {
     if (option != null && withoutArchive == null) {
       LOG.warn(
           "with {} this JVM takes seconds to halt, in which a service can run twice: use that"
-              + " option only in a training run, or use Java 25 with native access",
+              + " option only in a training run, or allow native access with"
+              + " --enable-native-access=ALL-UNNAMED",
           option);
     }
   }
@@ -143,7 +144,7 @@ final class JvmHalter implements Halter {
     try {
       return way.call();
     } catch (Exception | LinkageError e) {
-      // This way of ending the JVM is not available on this system or this version of Java.
+      // This way of ending the JVM is not available on this system or with these options.
       return null;
     }
   }

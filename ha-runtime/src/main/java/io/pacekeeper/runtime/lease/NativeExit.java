@@ -1,18 +1,16 @@
 package io.pacekeeper.runtime.lease;
 
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import java.lang.reflect.Array;
-import java.util.Optional;
 
-/**
- * Ends this JVM with {@code _exit} of the C library, which keeps the exit status. It uses {@code
- * java.lang.foreign} by reflection, because Java 17 does not have it.
- */
+/** Ends this JVM with {@code _exit} of the C library, which keeps the exit status. */
 final class NativeExit implements Halter {
   private final MethodHandle exit;
 
-  /** Throws if that cannot work here. */
-  NativeExit() throws ReflectiveOperationException {
+  /** Throws if that cannot work here, for example because native access is denied. */
+  NativeExit() {
     exit = function("_exit");
     // The first call needs memory, so make it now with a harmless function.
     call(function("abs"), 0);
@@ -32,25 +30,10 @@ final class NativeExit implements Halter {
   }
 
   /** Returns a function of the C library that takes an int. */
-  private static MethodHandle function(String name) throws ReflectiveOperationException {
-    Class<?> linkers = type("Linker");
-    Object linker = linkers.getMethod("nativeLinker").invoke(null);
-    Object library = linkers.getMethod("defaultLookup").invoke(linker);
-    Optional<?> address =
-        (Optional<?>) type("SymbolLookup").getMethod("find", String.class).invoke(library, name);
-    Object parameters = Array.newInstance(type("MemoryLayout"), 1);
-    Array.set(parameters, 0, type("ValueLayout").getField("JAVA_INT").get(null));
-    Class<?> signatures = type("FunctionDescriptor");
-    Object signature =
-        signatures.getMethod("ofVoid", parameters.getClass()).invoke(null, parameters);
-    Object options = Array.newInstance(type("Linker$Option"), 0);
-    return (MethodHandle)
-        linkers
-            .getMethod("downcallHandle", type("MemorySegment"), signatures, options.getClass())
-            .invoke(linker, address.orElseThrow(), signature, options);
-  }
-
-  private static Class<?> type(String name) throws ClassNotFoundException {
-    return Class.forName("java.lang.foreign." + name);
+  @SuppressWarnings("restricted") // JvmHalter has other ways if native access is denied.
+  private static MethodHandle function(String name) {
+    Linker linker = Linker.nativeLinker();
+    return linker.downcallHandle(
+        linker.defaultLookup().findOrThrow(name), FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT));
   }
 }

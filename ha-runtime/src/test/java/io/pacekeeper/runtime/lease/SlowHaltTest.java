@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "it needs /proc")
 class SlowHaltTest {
   private static final String ARCHIVE = "-XX:ArchiveClassesAtExit=archive";
-  private static final boolean KEEPS_STATUS = Runtime.version().feature() >= 21;
+  private static final String NO_NATIVE_ACCESS = ARCHIVE + " --illegal-native-access=deny";
   private static final List<String> CONTAINER =
       List.of("unshare", "--map-root-user", "--pid", "--kill-child", "--mount-proc");
 
@@ -56,19 +56,17 @@ class SlowHaltTest {
   }
 
   static Stream<String> options() {
-    return Runtime.version().feature() < 25
-        ? Stream.of(ARCHIVE)
-        : Stream.of(
-            ARCHIVE,
-            "-XX:+AutoCreateSharedArchive -XX:SharedArchiveFile=archive",
-            "-XX:AOTMode=record -XX:AOTConfiguration=archive",
-            "-XX:AOTCacheOutput=archive");
+    return Stream.of(
+        ARCHIVE,
+        "-XX:+AutoCreateSharedArchive -XX:SharedArchiveFile=archive",
+        "-XX:AOTMode=record -XX:AOTConfiguration=archive",
+        "-XX:AOTCacheOutput=archive");
   }
 
   @ParameterizedTest
   @MethodSource("options")
   void aHaltWritesNoArchive(String options) throws Exception {
-    assertHalted(run(List.of(), options, "halt"), KEEPS_STATUS ? 79 : 137);
+    assertHalted(run(List.of(), options, "halt"), 79);
   }
 
   @ParameterizedTest
@@ -80,14 +78,27 @@ class SlowHaltTest {
 
   @Test
   void theHeapMayBeFull() throws Exception {
-    assertHalted(run(List.of(), ARCHIVE, "full"), KEEPS_STATUS ? 79 : 137);
+    assertHalted(run(List.of(), ARCHIVE, "full"), 79);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"halt", "full"})
   void theJvmMayBeProcessOne(String how) throws Exception {
     assumeTrue(hasContainers(), "a pid namespace can be made here");
-    assertHalted(run(CONTAINER, ARCHIVE, how), KEEPS_STATUS ? 79 : 135);
+    assertHalted(run(CONTAINER, ARCHIVE, how), 79);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"halt", "full"})
+  void withoutNativeAccessTheJvmKillsItself(String how) throws Exception {
+    assertHalted(run(List.of(), NO_NATIVE_ACCESS, how), 137);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"halt", "full"})
+  void withoutNativeAccessProcessOneEndsByABusError(String how) throws Exception {
+    assumeTrue(hasContainers(), "a pid namespace can be made here");
+    assertHalted(run(CONTAINER, NO_NATIVE_ACCESS, how), 135);
   }
 
   @Test
