@@ -198,13 +198,12 @@ class ThreadsTest {
     return pooled && !isGivenThreads;
   }
 
-  /** The JDK's timer and its process reaper keep the class loader of their first caller. */
+  /** The JDK's timer keeps the class loader of its first caller. */
   @Test
   void noThreadOfTheJdkInheritsTheClassLoaderOfANode() {
-    String inheriting =
-        ".*(CompletableFuture\\.(completeOnTimeout|orTimeout|delayedExecutor)|ProcessBuilder\\.start)\\(.*";
+    String inheriting = ".*CompletableFuture\\.(completeOnTimeout|orTimeout|delayedExecutor)\\(.*";
     // The companion's process calls a method of JarCopies.
-    Set<String> allowed = Sets.union(NOT_IN_A_NODE, Set.of("Processes", "JarCopies"));
+    Set<String> allowed = Sets.union(NOT_IN_A_NODE, Set.of("JarCopies"));
 
     assertThat(
             ProductClasses.ALL.that(IN_A_NODE).stream()
@@ -212,7 +211,7 @@ class ThreadsTest {
                 .flatMap(type -> type.getCodeUnitCallsFromSelf().stream())
                 .filter(call -> call.getTarget().getFullName().matches(inheriting))
                 .map(JavaCall::getDescription))
-        .as("use Processes.start, or a wait with a timeout")
+        .as("use a wait with a timeout")
         .isEmpty();
   }
 

@@ -1,6 +1,5 @@
 package io.pacekeeper.runtime.companion;
 
-import io.pacekeeper.api.internal.process.Processes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +66,7 @@ final class CompanionCommand {
     // memory.
     builder.environment().put("MALLOC_ARENA_MAX", "1");
     try {
-      return Processes.start(builder);
+      return builder.start();
     } catch (IOException e) {
       String warning = LaunchMechanism.warning();
       throw warning == null ? e : new IOException(e.getMessage() + "; " + warning, e);

@@ -183,7 +183,8 @@ public record ProgramExecution(int status, String out, String err) {
     }
     if (hasGroups()) {
       // Java cannot signal a group, but every shell can.
-      Processes.start(new ProcessBuilder("/bin/sh", "-c", "kill -s KILL -- -" + root.pid()))
+      new ProcessBuilder("/bin/sh", "-c", "kill -s KILL -- -" + root.pid())
+          .start()
           .waitFor(KILL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
   }

@@ -34,7 +34,7 @@ final class QuitSignal {
 
   private static boolean isSupported() throws IOException, InterruptedException {
     if (supported == null && new File(ENV).canExecute()) {
-      Process trial = Processes.start(new ProcessBuilder(ENV, OPTION, "/bin/sh", "-c", ":"));
+      Process trial = new ProcessBuilder(ENV, OPTION, "/bin/sh", "-c", ":").start();
       try {
         if (trial.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
           supported = trial.exitValue() == 0;

@@ -23,7 +23,7 @@ public final class Utf8Environment {
     boolean utf8 =
         Charset.defaultCharset().equals(StandardCharsets.UTF_8)
             && "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"));
-    return Processes.start(utf8 ? builder : throughShell(builder));
+    return (utf8 ? builder : throughShell(builder)).start();
   }
 
   /** Returns whether a variable survives a shell, which drops those with other names. */

@@ -24,7 +24,6 @@ class Utf8EnvironmentTest {
     // Such a JVM cannot read the build's classes if their path has other letters.
     copy(Parent.class, classes);
     copy(Utf8Environment.class, classes);
-    copy(Processes.class, classes);
     ProcessBuilder jvm =
         new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
