@@ -1,7 +1,6 @@
 package io.pacekeeper.api.internal.process;
 
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,10 +18,8 @@ public final class Utf8Environment {
 
   /** Starts a program. Its process is the one that is returned, even if a shell comes first. */
   static Process start(ProcessBuilder builder) throws IOException {
-    // Java 17 uses the first of these charsets, and later versions the second.
-    boolean utf8 =
-        Charset.defaultCharset().equals(StandardCharsets.UTF_8)
-            && "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"));
+    // Java encodes variables in this charset, not in the default one.
+    boolean utf8 = "UTF-8".equalsIgnoreCase(System.getProperty("sun.jnu.encoding"));
     return (utf8 ? builder : throughShell(builder)).start();
   }
 
