@@ -8,9 +8,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unblocks SIGQUIT, which Java 17 leaves blocked in the programs that it starts. Daemons inherit
- * that, and some are stopped with this signal. Neither Java nor a shell can unblock it, but GNU's
- * env can.
+ * Unblocks SIGQUIT, which Java leaves blocked in the programs that it starts if the application has
+ * chosen the launch mechanism {@code VFORK}. Daemons inherit that, and some are stopped with this
+ * signal. Neither Java nor a shell can unblock it, but GNU's env can.
  */
 final class QuitSignal {
   private static final String ENV = "/usr/bin/env";
