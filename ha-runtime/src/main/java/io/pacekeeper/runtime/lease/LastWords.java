@@ -74,7 +74,6 @@ final class LastWords {
   /**
    * Prepares the words and their thread, without starting it.
    *
-   * @param group must have room for the thread, which Java 17 would otherwise make on the heap
    * @param wordNanos how long the words may delay a halt
    */
   LastWords(

@@ -48,8 +48,8 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
   private static final String NOTHING = "";
 
   /**
-   * Java 17 needs the heap to start a thread whose group has grown to 4, 8, 16 threads and so on.
-   * This group has only the guards.
+   * The guards have their own group, because a group of the application can limit the priority of
+   * its threads, or interrupt them all.
    */
   private static final ThreadGroup THREADS = newGroup();
 

@@ -94,10 +94,6 @@ class HaltedJvmTest {
     public static void main(String[] args) {
       new LeaseWatchdog("shop", () -> nanos, Halter.jvm(), Duration.ofSeconds(5))
           .set(new Effect.WatchdogDeadlines(1, 1, true, "i1"));
-      // Java 17 has to enlarge the group of these threads for one more.
-      while (Thread.activeCount() < 4) {
-        new Thread(Full::idle).start();
-      }
       for (int length = 1 << 16; length > 0; length /= 2) {
         try {
           while (true) {
@@ -110,10 +106,6 @@ class HaltedJvmTest {
         }
       }
       nanos = 1;
-      idle();
-    }
-
-    private static void idle() {
       while (true) {
         LockSupport.park();
       }
