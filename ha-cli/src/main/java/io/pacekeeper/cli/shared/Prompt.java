@@ -27,20 +27,10 @@ public interface Prompt {
   /** Reads an answer without echoing it. Returns null if there is no terminal. */
   char @Nullable [] password(String question);
 
-  /** Returns the console if it is a terminal, else null. Before Java 22, every console is one. */
+  /** Returns the console if it is a terminal, else null. */
   private static @Nullable Console terminal() {
     @SuppressWarnings("SystemConsoleNull")
     Console console = System.console();
-    if (console == null) {
-      return null;
-    }
-    try {
-      Object answer = Console.class.getMethod("isTerminal").invoke(console);
-      return Boolean.TRUE.equals(answer) ? console : null;
-    } catch (NoSuchMethodException e) {
-      return console;
-    } catch (ReflectiveOperationException e) {
-      return null;
-    }
+    return console != null && console.isTerminal() ? console : null;
   }
 }

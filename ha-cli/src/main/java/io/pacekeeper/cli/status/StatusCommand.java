@@ -42,7 +42,10 @@ public final class StatusCommand implements Callable<Integer> {
   /** The exit status if a resource that should be active is not, or there is no DC. */
   public static final int CLUSTER_FAILED = 4;
 
-  /** Set by the launcher script if the output is a terminal. Before Java 22 the JVM cannot tell. */
+  /**
+   * Set by the launcher script if the output is a terminal. {@link java.io.Console#isTerminal} does
+   * not tell that, because it also requires the input to be one.
+   */
   private static final String TERMINAL = "pk.terminal";
 
   private static final Pattern OUTAGE =
