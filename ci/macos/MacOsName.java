@@ -2,9 +2,7 @@
 public final class MacOsName {
   private MacOsName() {}
 
-  public static void premain(String arguments) throws ClassNotFoundException {
-    // JDK 17 chooses this code by the name, and has only that of its own system.
-    Class.forName("jdk.net.ExtendedSocketOptions");
+  public static void premain(String arguments) {
     System.setProperty("os.name", "Mac OS X");
   }
 }
