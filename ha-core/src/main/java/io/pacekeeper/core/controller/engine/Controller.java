@@ -240,100 +240,101 @@ public final class Controller {
         || profile.take(input)) {
       return;
     }
-    if (input instanceof Input.Connected connected) {
-      connected(connected, now);
-    } else if (input instanceof Input.Disconnected) {
-      disconnected(now);
-    } else if (input instanceof Input.NotAdmitted refusal) {
-      joining.readFailed(refusal.reason());
-    } else if (input instanceof Input.LeaseAsked asked) {
-      out.add(
-          new Effect.LeaseHeld(
-              asked.question(), lifecycle.keepsValidLease(now) ? lifecycle.incarnation() : null));
-    } else if (input instanceof Input.ReadDone done) {
-      readDone(done, now);
-    } else if (input instanceof Input.ReadFailed failed) {
-      if (reader.failed(failed.request())) {
-        reader.pauseUntil(now.nanos() + RETRY);
-        joining.readFailed(failed.reason());
+    switch (input) {
+      case Input.FromLayer news -> takeFromLayer(news, now);
+      case Input.OperationReturned returned -> services.returned(returned, now, conditions(now));
+      case Input.OperationRefused refused ->
+          services.returned(refused.id(), null, true, now, conditions(now));
+      case Input.OperationBegun begun -> forbidden.begun(begun.id());
+      case Input.OperationExits exits -> services.exits(exits.id());
+      case Input.ThreadsAnswered answered -> keeper.threadsAnswered(answered.question());
+      case Input.Paused paused -> keeper.paused(paused.length(), now);
+      case Input.ServiceFailed failed ->
+          services.serviceFailed(
+              failed.resource(), failed.token(), failed.reason(), now, conditions(now));
+      case Input.ServiceReleased released ->
+          services.release(released.resource(), released.token(), now);
+      case Input.ServicePublished published -> services.publish(published);
+      case Input.OfJob news -> services.jobs().take(news, now, conditions(now));
+      case Input.PromotionScoreSet set ->
+          services.promotionScore(set.resource(), set.token(), set.score());
+      case Input.FromPeer peer -> promises.heard(peer.message(), now);
+      case Input.Measured measured -> healthMonitor.measured(measured, now);
+      case Input.LocationsWanted _ -> directory.wanted();
+      case Input.DeviceChanged device -> agentDevices.changed(device);
+      case Input.Fenced fenced -> {
+        fencing.answered(fenced, now);
+        changed();
       }
-    } else if (input instanceof Input.Changed changed) {
-      news(changed.stored().key(), cache.put(changed.stored()), now);
-    } else if (input instanceof Input.Removed gone) {
-      news(gone.key(), cache.remove(gone.key()) ? News.CONTENT : News.NONE, now);
-    } else if (input instanceof Input.Committed committed) {
-      committed(committed, now);
-    } else if (input instanceof Input.Conflicted conflicted) {
-      out.answered(
-          conflicted.request(),
-          new Outbox.Answer(
-              Outbox.Answer.Result.CONFLICTED, null, "conflict at " + conflicted.key()));
-    } else if (input instanceof Input.Refused refused) {
-      out.answered(
-          refused.request(),
-          new Outbox.Answer(Outbox.Answer.Result.REFUSED, null, refused.reason()));
-      reader.pauseUntil(now.nanos() + RETRY_REFUSED);
-    } else if (input instanceof Input.Uncertain uncertain) {
-      out.answered(
-          uncertain.request(),
-          new Outbox.Answer(Outbox.Answer.Result.UNCERTAIN, null, "no answer"));
-      reads.commitIsUncertain();
-      keeper.renewAt(now.nanos() + RETRY);
-      reader.pauseUntil(now.nanos() + RETRY);
-    } else {
-      takeLocal(input, now);
+      case Input.Decided decided -> {
+        if (!plans.answered(decided) && decisions.answered(decided) && duties != null) {
+          duties.decided();
+        }
+      }
+      case Input.Proved proved -> requests.proved(proved, now);
+      case Input.Standalone _ -> standalone = true;
+      case Input.LeaveRequested leave -> {
+        if (lifecycle.leaveReason() == null) {
+          lifecycle.setLeaveReason(leave.reason());
+        }
+      }
+      case Input.Tick _ -> {} // A tick only asks for the step itself.
+      case Input.Save _,
+          Input.ProcessesEnded _,
+          Input.ResourceAdded _,
+          Input.CheckpointsWanted _,
+          Input.JobTurnedOff _,
+          Input.ResourceRemoved _,
+          Input.EligibilityChanged _,
+          Input.CompanionChanged _,
+          Input.DeviceUnreliable _,
+          Input.AttributeSet _,
+          Input.PeerPortOpened _ ->
+          // The calls before this switch take these.
+          throw new IllegalArgumentException("unhandled input: " + input);
     }
   }
 
-  private void takeLocal(Input input, Moment now) {
-    if (input instanceof Input.OperationReturned returned) {
-      services.returned(returned, now, conditions(now));
-    } else if (input instanceof Input.OperationRefused refused) {
-      services.returned(refused.id(), null, true, now, conditions(now));
-    } else if (input instanceof Input.OperationBegun begun) {
-      forbidden.begun(begun.id());
-    } else if (input instanceof Input.OperationExits exits) {
-      services.exits(exits.id());
-    } else if (input instanceof Input.ThreadsAnswered answered) {
-      keeper.threadsAnswered(answered.question());
-    } else if (input instanceof Input.Paused paused) {
-      keeper.paused(paused.length(), now);
-    } else if (input instanceof Input.ServiceFailed failed) {
-      services.serviceFailed(
-          failed.resource(), failed.token(), failed.reason(), now, conditions(now));
-    } else if (input instanceof Input.ServiceReleased released) {
-      services.release(released.resource(), released.token(), now);
-    } else if (input instanceof Input.ServicePublished published) {
-      services.publish(published);
-    } else if (input instanceof Input.OfJob news) {
-      services.jobs().take(news, now, conditions(now));
-    } else if (input instanceof Input.PromotionScoreSet set) {
-      services.promotionScore(set.resource(), set.token(), set.score());
-    } else if (input instanceof Input.FromPeer peer) {
-      promises.heard(peer.message(), now);
-    } else if (input instanceof Input.Measured measured) {
-      healthMonitor.measured(measured, now);
-    } else if (input instanceof Input.LocationsWanted) {
-      directory.wanted();
-    } else if (input instanceof Input.DeviceChanged device) {
-      agentDevices.changed(device);
-    } else if (input instanceof Input.Fenced fenced) {
-      fencing.answered(fenced, now);
-      changed();
-    } else if (input instanceof Input.Decided decided) {
-      if (!plans.answered(decided) && decisions.answered(decided) && duties != null) {
-        duties.decided();
+  private void takeFromLayer(Input.FromLayer input, Moment now) {
+    switch (input) {
+      case Input.Connected connected -> connected(connected, now);
+      case Input.Disconnected _ -> disconnected(now);
+      case Input.NotAdmitted refusal -> joining.readFailed(refusal.reason());
+      case Input.LeaseAsked asked ->
+          out.add(
+              new Effect.LeaseHeld(
+                  asked.question(),
+                  lifecycle.keepsValidLease(now) ? lifecycle.incarnation() : null));
+      case Input.ReadDone done -> readDone(done, now);
+      case Input.ReadFailed failed -> {
+        if (reader.failed(failed.request())) {
+          reader.pauseUntil(now.nanos() + RETRY);
+          joining.readFailed(failed.reason());
+        }
       }
-    } else if (input instanceof Input.Proved proved) {
-      requests.proved(proved, now);
-    } else if (input instanceof Input.Standalone) {
-      standalone = true;
-    } else if (input instanceof Input.LeaveRequested leave) {
-      if (lifecycle.leaveReason() == null) {
-        lifecycle.setLeaveReason(leave.reason());
+      case Input.Changed changed -> news(changed.stored().key(), cache.put(changed.stored()), now);
+      case Input.Removed gone ->
+          news(gone.key(), cache.remove(gone.key()) ? News.CONTENT : News.NONE, now);
+      case Input.Committed committed -> committed(committed, now);
+      case Input.Conflicted conflicted ->
+          out.answered(
+              conflicted.request(),
+              new Outbox.Answer(
+                  Outbox.Answer.Result.CONFLICTED, null, "conflict at " + conflicted.key()));
+      case Input.Refused refused -> {
+        out.answered(
+            refused.request(),
+            new Outbox.Answer(Outbox.Answer.Result.REFUSED, null, refused.reason()));
+        reader.pauseUntil(now.nanos() + RETRY_REFUSED);
       }
-    } else if (!(input instanceof Input.Tick)) { // A tick only asks for the step itself.
-      throw new IllegalArgumentException("unhandled input: " + input);
+      case Input.Uncertain uncertain -> {
+        out.answered(
+            uncertain.request(),
+            new Outbox.Answer(Outbox.Answer.Result.UNCERTAIN, null, "no answer"));
+        reads.commitIsUncertain();
+        keeper.renewAt(now.nanos() + RETRY);
+        reader.pauseUntil(now.nanos() + RETRY);
+      }
     }
   }
 

@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The controller throws on an input that it has no case for, and that would halt a node. Java 17
- * cannot check that the cases are complete, so this test does.
+ * An input that makes the controller throw would halt a node. The compiler checks that each input
+ * has a case, but not that the controller's parts take those that are left to them.
  */
 class EveryInputTest {
   private static final List<Input> SAMPLES =
@@ -98,7 +98,7 @@ class EveryInputTest {
   @Test
   void everyKindOfInputHasASample() {
     assertThat(kindsOf(Input.class))
-        .as("add a sample here, and a case to Controller")
+        .as("add a sample here")
         .containsExactlyInAnyOrderElementsOf(
             SAMPLES.stream().<Class<?>>map(Input::getClass).toList());
   }
