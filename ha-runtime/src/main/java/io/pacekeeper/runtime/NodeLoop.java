@@ -219,55 +219,34 @@ public final class NodeLoop {
 
   /** Passes an effect to its handler. Not private, so that a test can pass one of each kind. */
   void perform(Effect effect, Moment begun) {
-    if (effect instanceof Effect.ToLayer toLayer) {
-      handlers.layer().execute(toLayer);
-    } else if (effect instanceof Effect.RunOperation call) {
-      handlers.operations().run(call, this::post);
-    } else if (effect instanceof Effect.InterruptOperation interrupt) {
-      handlers.operations().interrupt(interrupt);
-    } else if (effect instanceof Effect.GiveUpMonitor hung) {
-      handlers.operations().giveUp(hung.id());
-    } else if (effect instanceof Effect.AskBegun ask) {
-      handlers.operations().askBegun(ask.id(), this::post);
-    } else if (effect instanceof Effect.RevokeActivation revocation) {
-      handlers.operations().revoke(revocation);
-    } else if (effect instanceof Effect.OfCheckpoints news) {
-      handlers.operations().tell(news);
-    } else if (effect instanceof Effect.ToJob news) {
-      handlers.operations().tellJob(news);
-    } else if (effect instanceof Effect.AskThreads ask) {
-      handlers.operations().ask(ask.question(), this::post);
-    } else if (effect instanceof Effect.Measure) {
-      post(handlers.gauges().measure());
-    } else if (effect instanceof Effect.Decide request) {
-      handlers.decider().accept(request, this::post);
-    } else if (effect instanceof Effect.Explain request) {
-      aside.execute(() -> unplaced.explain(request, handlers.events()));
-    } else if (effect instanceof Effect.Fence fence) {
-      handlers.fencer().fence(fence.call(), this::post);
-    } else if (effect instanceof Effect.UseDevices use) {
-      handlers.fencer().use(use.devices());
-    } else if (effect instanceof Effect.Prove prove) {
-      prove(prove);
-    } else if (effect instanceof Effect.WatchdogDeadlines deadlines) {
-      handlers.watchdog().set(deadlines);
-    } else if (effect instanceof Effect.OfPeers ofPeers) {
-      handlers.peers().accept(ofPeers);
-    } else if (effect instanceof Effect.Publish publish) {
-      handlers.events().accept(publish.event());
-    } else if (effect instanceof Effect.Located located) {
-      handlers.located().accept(located);
-    } else if (effect instanceof Effect.Known known) {
-      handlers.known().accept(known.knowledge());
-    } else if (effect instanceof Effect.Scheduled scheduled) {
-      Duration took = scheduled.waited().plusNanos(clock.now().nanos() - begun.nanos());
-      handlers.decisions().accept(scheduled.decision(), took);
-    } else if (effect instanceof Effect.Halt halt) {
-      handlers.watchdog().halt(halt);
-    } else if (effect instanceof Effect.Finished finished) {
-      handlers.finished().accept(finished.reason());
-    } else {
-      throw new IllegalArgumentException("unhandled effect: " + effect);
+    switch (effect) {
+      case Effect.ToLayer toLayer -> handlers.layer().execute(toLayer);
+      case Effect.RunOperation call -> handlers.operations().run(call, this::post);
+      case Effect.InterruptOperation interrupt -> handlers.operations().interrupt(interrupt);
+      case Effect.GiveUpMonitor hung -> handlers.operations().giveUp(hung.id());
+      case Effect.AskBegun ask -> handlers.operations().askBegun(ask.id(), this::post);
+      case Effect.RevokeActivation revocation -> handlers.operations().revoke(revocation);
+      case Effect.OfCheckpoints news -> handlers.operations().tell(news);
+      case Effect.ToJob news -> handlers.operations().tellJob(news);
+      case Effect.AskThreads ask -> handlers.operations().ask(ask.question(), this::post);
+      case Effect.Measure _ -> post(handlers.gauges().measure());
+      case Effect.Decide request -> handlers.decider().accept(request, this::post);
+      case Effect.Explain request ->
+          aside.execute(() -> unplaced.explain(request, handlers.events()));
+      case Effect.Fence fence -> handlers.fencer().fence(fence.call(), this::post);
+      case Effect.UseDevices use -> handlers.fencer().use(use.devices());
+      case Effect.Prove prove -> prove(prove);
+      case Effect.WatchdogDeadlines deadlines -> handlers.watchdog().set(deadlines);
+      case Effect.OfPeers ofPeers -> handlers.peers().accept(ofPeers);
+      case Effect.Publish publish -> handlers.events().accept(publish.event());
+      case Effect.Located located -> handlers.located().accept(located);
+      case Effect.Known known -> handlers.known().accept(known.knowledge());
+      case Effect.Scheduled scheduled -> {
+        Duration took = scheduled.waited().plusNanos(clock.now().nanos() - begun.nanos());
+        handlers.decisions().accept(scheduled.decision(), took);
+      }
+      case Effect.Halt halt -> handlers.watchdog().halt(halt);
+      case Effect.Finished finished -> handlers.finished().accept(finished.reason());
     }
   }
 }

@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -41,39 +40,6 @@ public final class MemoryCluster {
   private static final int MAX_ROUNDS = 5_000;
 
   private static final Instant WALL = Instant.parse("2026-01-01T00:00:00Z");
-
-  /**
-   * The effects that do nothing here. Operations return at once, and there is no application,
-   * guard, gauge or fencing device. An {@link Observer} still sees them.
-   */
-  private static final Set<Class<? extends Effect>> IGNORED =
-      Set.of(
-          Effect.LeaseHeld.class,
-          Effect.InterruptOperation.class,
-          Effect.GiveUpMonitor.class,
-          Effect.AskBegun.class,
-          Effect.CheckpointsTaken.class,
-          Effect.Saved.class,
-          Effect.NotSaved.class,
-          Effect.JobCleanedUp.class,
-          Effect.RunPermitted.class,
-          Effect.JobPaused.class,
-          Effect.RunGoesOn.class,
-          Effect.RevokeActivation.class,
-          Effect.Measure.class,
-          Effect.Fence.class,
-          Effect.UseDevices.class,
-          Effect.Prove.class,
-          Effect.WatchdogDeadlines.class,
-          Effect.UsePeers.class,
-          Effect.ToPeer.class,
-          Effect.Publish.class,
-          Effect.Located.class,
-          Effect.Known.class,
-          Effect.Scheduled.class,
-          Effect.Explain.class,
-          Effect.Halt.class,
-          Effect.Finished.class);
 
   /** Sees each step of a controller. */
   public interface Observer {
@@ -199,29 +165,55 @@ public final class MemoryCluster {
   }
 
   private void perform(Actor actor, Effect effect) {
-    if (effect instanceof Effect.Commit commit) {
-      MemoryTransaction result = commit(commit.transaction(), actor.session);
-      DocumentKey conflict = result.conflict();
-      actor.inbox.add(
-          conflict == null
-              ? new Input.Committed(commit.request(), result.written())
-              : new Input.Conflicted(commit.request(), conflict));
-    } else if (effect instanceof Effect.Read read) {
-      List<Stored> documents =
-          store.values().stream().filter(one -> read.interest().includes(one.key())).toList();
-      actor.inbox.add(new Input.ReadDone(read.request(), documents));
-    } else if (effect instanceof Effect.Watch watch) {
-      actor.interest = watch.interest();
-    } else if (effect instanceof Effect.RunOperation call) {
-      actor.inbox.add(new Input.OperationReturned(call.id(), null));
-    } else if (effect instanceof Effect.AskThreads ask) {
-      actor.inbox.add(new Input.ThreadsAnswered(ask.question()));
-    } else if (effect instanceof Effect.Decide request) {
-      actor.inbox.add(observer.decide(actor.name, request));
-    } else if (effect instanceof Effect.Refresh refresh) {
-      refresh.keys().forEach(key -> actor.inbox.add(news(key)));
-    } else if (!IGNORED.contains(effect.getClass())) {
-      throw new IllegalArgumentException("unhandled effect: " + effect);
+    switch (effect) {
+      case Effect.Commit commit -> {
+        MemoryTransaction result = commit(commit.transaction(), actor.session);
+        DocumentKey conflict = result.conflict();
+        actor.inbox.add(
+            conflict == null
+                ? new Input.Committed(commit.request(), result.written())
+                : new Input.Conflicted(commit.request(), conflict));
+      }
+      case Effect.Read read -> {
+        List<Stored> documents =
+            store.values().stream().filter(one -> read.interest().includes(one.key())).toList();
+        actor.inbox.add(new Input.ReadDone(read.request(), documents));
+      }
+      case Effect.Watch watch -> actor.interest = watch.interest();
+      case Effect.RunOperation call ->
+          actor.inbox.add(new Input.OperationReturned(call.id(), null));
+      case Effect.AskThreads ask -> actor.inbox.add(new Input.ThreadsAnswered(ask.question()));
+      case Effect.Decide request -> actor.inbox.add(observer.decide(actor.name, request));
+      case Effect.Refresh refresh -> refresh.keys().forEach(key -> actor.inbox.add(news(key)));
+      case Effect.LeaseHeld _,
+          Effect.InterruptOperation _,
+          Effect.GiveUpMonitor _,
+          Effect.AskBegun _,
+          Effect.CheckpointsTaken _,
+          Effect.Saved _,
+          Effect.NotSaved _,
+          Effect.JobCleanedUp _,
+          Effect.RunPermitted _,
+          Effect.JobPaused _,
+          Effect.RunGoesOn _,
+          Effect.RevokeActivation _,
+          Effect.Measure _,
+          Effect.Fence _,
+          Effect.UseDevices _,
+          Effect.Prove _,
+          Effect.WatchdogDeadlines _,
+          Effect.UsePeers _,
+          Effect.ToPeer _,
+          Effect.Publish _,
+          Effect.Located _,
+          Effect.Known _,
+          Effect.Scheduled _,
+          Effect.Explain _,
+          Effect.Halt _,
+          Effect.Finished _ -> {
+        // Operations return at once, and there is no application, guard, gauge or fencing device.
+        // An Observer still sees these effects.
+      }
     }
   }
 
