@@ -69,50 +69,27 @@ public final class DocumentFormat {
   /** Returns a document as JSON. */
   public static ObjectNode write(Document document) {
     JsonWriter out = JsonWriter.empty().word("type", kindOf(document)).number("format", FORMAT);
-    if (document instanceof ConfigDocument config) {
-      ConfigFormat.write(out, config);
-    } else if (document instanceof NodeDocument node) {
-      NodeFormats.write(out, node);
-    } else if (document instanceof MemberDocument member) {
-      NodeFormats.write(out, member);
-    } else if (document instanceof LeaseDocument lease) {
-      NodeFormats.write(out, lease);
-    } else if (document instanceof TermDocument term) {
-      NodeFormats.write(out, term);
-    } else if (document instanceof ElectedDocument elected) {
-      NodeFormats.write(out, elected);
-    } else if (document instanceof OrdersDocument orders) {
-      OperationFormats.write(out, orders);
-    } else if (document instanceof ReportDocument report) {
-      OperationFormats.write(out, report);
-    } else if (document instanceof FencingDocument fencing) {
-      FencingFormats.write(out, fencing);
-    } else if (document instanceof PlanDocument plan) {
-      PlanFormat.write(out, plan);
-    } else if (document instanceof DeclaredDocument declared) {
-      ConfigFormat.write(out, declared);
-    } else if (document instanceof CheckpointsDocument checkpoints) {
-      CheckpointsFormat.write(out, checkpoints);
-    } else {
-      writeAdministration(out, document);
+    switch (document) {
+      case ConfigDocument config -> ConfigFormat.write(out, config);
+      case NodeDocument node -> NodeFormats.write(out, node);
+      case MemberDocument member -> NodeFormats.write(out, member);
+      case LeaseDocument lease -> NodeFormats.write(out, lease);
+      case TermDocument term -> NodeFormats.write(out, term);
+      case ElectedDocument elected -> NodeFormats.write(out, elected);
+      case OrdersDocument orders -> OperationFormats.write(out, orders);
+      case ReportDocument report -> OperationFormats.write(out, report);
+      case FencingDocument fencing -> FencingFormats.write(out, fencing);
+      case PlanDocument plan -> PlanFormat.write(out, plan);
+      case DeclaredDocument declared -> ConfigFormat.write(out, declared);
+      case CheckpointsDocument checkpoints -> CheckpointsFormat.write(out, checkpoints);
+      case AccessDocument access -> AdministrationFormats.write(out, access);
+      case DirectivesDocument directives -> AdministrationFormats.write(out, directives);
+      case HistoryDocument history -> AdministrationFormats.write(out, history);
+      case HostDocument host -> AdministrationFormats.write(out, host);
+      case RequestsDocument requests -> AdministrationFormats.write(out, requests);
+      case AnswersDocument answers -> AdministrationFormats.write(out, answers);
     }
     return out.node();
-  }
-
-  private static void writeAdministration(JsonWriter out, Document document) {
-    if (document instanceof AccessDocument access) {
-      AdministrationFormats.write(out, access);
-    } else if (document instanceof DirectivesDocument directives) {
-      AdministrationFormats.write(out, directives);
-    } else if (document instanceof HistoryDocument history) {
-      AdministrationFormats.write(out, history);
-    } else if (document instanceof HostDocument host) {
-      AdministrationFormats.write(out, host);
-    } else if (document instanceof RequestsDocument requests) {
-      AdministrationFormats.write(out, requests);
-    } else if (document instanceof AnswersDocument answers) {
-      AdministrationFormats.write(out, answers);
-    }
   }
 
   /** Returns the kind of key under which a document is stored. */
