@@ -56,7 +56,6 @@ class RedeploymentTest {
       for (int number = 1; number <= DEPLOYMENTS; number++) {
         loaders.add(deploy("deployment" + number, arguments[0], arguments[1]));
       }
-      forgetLastRecord();
       // Less than the minute for which the JDK keeps an idle process reaper.
       await()
           .atMost(Duration.ofSeconds(40))
@@ -72,14 +71,6 @@ class RedeploymentTest {
                     .as("the class loaders, beside %s", Thread.getAllStackTraces().keySet())
                     .isEmpty();
               });
-    }
-
-    /** Java 17 keeps the types of the last record whose methods it has linked. */
-    private static void forgetLastRecord() {
-      record Other(Path path) {}
-      Other other = new Other(Path.of(""));
-      System.out.println(
-          other + " " + other.hashCode() + " " + other.equals(new Other(Path.of(""))));
     }
 
     private static WeakReference<ClassLoader> deploy(String name, String address, String server)
