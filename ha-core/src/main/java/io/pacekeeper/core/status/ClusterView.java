@@ -66,10 +66,10 @@ public final class ClusterView {
     this.cib = cib;
     this.now = now;
     this.documents = documents;
-    this.shown = Suppliers.memoize(shown::get);
-    Supplier<Transition> transition = Suppliers.memoize(() -> Scheduler.schedule(cib, now));
-    this.forecast = Suppliers.memoize(() -> Forecast.of(transition.get()));
-    this.atRest = Suppliers.memoize(() -> PlayedDecision.atRest(transition.get(), cib, now));
+    this.shown = Suppliers.memoize(shown::get)::get;
+    Supplier<Transition> transition = Suppliers.memoize(() -> Scheduler.schedule(cib, now))::get;
+    this.forecast = Suppliers.memoize(() -> Forecast.of(transition.get()))::get;
+    this.atRest = Suppliers.memoize(() -> PlayedDecision.atRest(transition.get(), cib, now))::get;
   }
 
   /** Creates the view of a cluster in ZooKeeper. See {@link #of(String, Collection, Instant)}. */

@@ -11,7 +11,7 @@ final class LazyAgent {
   private LazyAgent() {}
 
   static ResourceAgent of(Supplier<ResourceAgent> real) {
-    Supplier<ResourceAgent> once = Suppliers.memoize(real::get);
+    Supplier<ResourceAgent> once = Suppliers.memoize(real::get)::get;
     return Reflection.newProxy(
         ResourceAgent.class,
         (proxy, method, arguments) -> {

@@ -36,7 +36,7 @@ final class PageChange {
   final ClusterView before;
   private final List<ShownClaim> claims;
   private final Verb verb;
-  private final Supplier<Preview> preview = Suppliers.memoize(this::newPreview);
+  private final Supplier<Preview> preview = Suppliers.memoize(this::newPreview)::get;
 
   /**
    * An existing request for a standby, disable or pause (a "claim"), as the page shows it. Times

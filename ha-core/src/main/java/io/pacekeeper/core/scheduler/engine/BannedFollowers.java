@@ -27,7 +27,7 @@ final class BannedFollowers {
   private final ReportedResources reported;
 
   /** The resources that each primary needs on its node. Computed on first use. */
-  private final Supplier<Map<String, Set<String>>> needs = Suppliers.memoize(this::findNeeds);
+  private final Supplier<Map<String, Set<String>>> needs = Suppliers.memoize(this::findNeeds)::get;
 
   BannedFollowers(DecisionIndex decisionIndex, ReportedResources reported) {
     this.decisionIndex = decisionIndex;
