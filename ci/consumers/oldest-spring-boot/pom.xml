@@ -7,7 +7,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.0.13</version>
+    <version>3.4.13</version>
     <relativePath/>
   </parent>
 
@@ -17,7 +17,6 @@
 
   <properties>
     <java.version>25</java.version>
-    <jackson-bom.version>2.15.4</jackson-bom.version>
   </properties>
 
   <dependencies>

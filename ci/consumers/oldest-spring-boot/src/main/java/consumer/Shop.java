@@ -6,6 +6,7 @@ import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.jobs.HaJob;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -43,7 +44,9 @@ public class Shop {
       Assert.state(spring.getScheduledTasks().isEmpty(), "Spring runs the job, too");
       Assert.state(
           actuator.getEndpoints().stream()
-              .noneMatch(endpoint -> endpoint.getRootPath().startsWith("pacekeeper")),
+              .filter(endpoint -> endpoint.getRootPath().startsWith("pacekeeper"))
+              .flatMap(endpoint -> endpoint.getOperations().stream())
+              .allMatch(operation -> operation.getType() == OperationType.READ),
           "an endpoint is unprotected");
       if (node.isActive("ledger")) {
         System.out.println("the service and the job run");

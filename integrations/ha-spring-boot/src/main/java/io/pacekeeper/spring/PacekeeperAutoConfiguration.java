@@ -83,7 +83,6 @@ class PacekeeperAutoConfiguration {
       ResourceBeans resources,
       AdaptedResources adapted,
       ListenerGuard listeners) {
-    SynchronousListener.requireSupport(context);
     return new NodeLifecycle(node, context, resources, adapted, listeners);
   }
 
@@ -168,14 +167,10 @@ class PacekeeperAutoConfiguration {
     }
   }
 
-  /** Cancels the statements of runs, from Spring Boot 3.2 on. */
+  /** Cancels the statements of runs. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(
-      name = {
-        "org.springframework.jdbc.datasource.ConnectionHolder",
-        "org.springframework.transaction.TransactionExecutionListener",
-        "org.postgresql.PGConnection"
-      })
+      name = {"org.springframework.jdbc.datasource.ConnectionHolder", "org.postgresql.PGConnection"})
   static class Statements {
     /** Static, because Spring creates it before all other beans. */
     @Bean
@@ -197,11 +192,9 @@ class PacekeeperAutoConfiguration {
     }
   }
 
-  /**
-   * The endpoints of the actuator. Before Spring Boot 3.4, they could not be read-only by default.
-   */
+  /** The endpoints of the actuator. */
   @Configuration(proxyBeanMethods = false)
-  @ConditionalOnClass({ConditionalOnAvailableEndpoint.class, Access.class})
+  @ConditionalOnClass(ConditionalOnAvailableEndpoint.class)
   static class Actuator {
     @Bean
     @ConditionalOnMissingBean
