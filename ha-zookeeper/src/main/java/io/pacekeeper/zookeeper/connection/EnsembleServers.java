@@ -6,9 +6,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.HostProvider;
 import org.apache.zookeeper.client.StaticHostProvider;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The servers of a ZooKeeper ensemble, in the order in which a client tries them. Used only by the
@@ -65,16 +67,19 @@ final class EnsembleServers implements HostProvider {
   public InetSocketAddress next(long spinDelay) {
     long passed = Duration.ofNanos(System.nanoTime() - triedNanos).toMillis();
     InetSocketAddress any = servers.next(servers.size() == 1 ? Math.max(0, spinDelay - passed) : 0);
-    // ZooKeeper draws an address by lot, and may draw a silent one again and again.
-    InetSocketAddress next = tried.merge(Addresses.entry(any), any, EnsembleServers::after);
+    // ZooKeeper may pick a silent address again and again.
+    InetSocketAddress next = after(tried.get(Addresses.entry(any)), any);
+    tried.put(Addresses.entry(any), next);
     triedNanos = System.nanoTime();
     return next;
   }
 
-  private static InetSocketAddress after(InetSocketAddress last, InetSocketAddress drawn) {
-    List<InetSocketAddress> all = drawn.isUnresolved() ? List.of() : Addresses.of(drawn);
-    int index = all.indexOf(last);
-    return index < 0 ? drawn : all.get((index + 1) % all.size());
+  /** Begins at a random address, or all clients would use one server, and wait if it is silent. */
+  private static InetSocketAddress after(@Nullable InetSocketAddress last, InetSocketAddress any) {
+    List<InetSocketAddress> all = any.isUnresolved() ? List.of(any) : Addresses.of(any);
+    int index = last == null ? -1 : all.indexOf(last);
+    return all.get(
+        index < 0 ? ThreadLocalRandom.current().nextInt(all.size()) : (index + 1) % all.size());
   }
 
   @Override

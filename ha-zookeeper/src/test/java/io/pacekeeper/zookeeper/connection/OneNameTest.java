@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.junit.jupiter.api.AfterEach;
@@ -59,6 +60,7 @@ class OneNameTest {
             "zk:%s (%s): no answer, so start this server or take its address out of the name"
                 .formatted(port, SECOND),
             "repeated addresses: 0",
+            "first addresses: 2",
             "clusters: []");
   }
 
@@ -109,6 +111,8 @@ class OneNameTest {
         last = next;
       }
       System.out.println("repeated addresses: " + repeated);
+      long first = Stream.generate(() -> options.servers().next(0)).limit(40).distinct().count();
+      System.out.println("first addresses: " + first);
     }
   }
 }
