@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.resource.EpollProvider;
+import io.netty.util.Version;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -11,6 +12,8 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Pings a fake Redis server with Lettuce. The argument says whether the application has Netty's
@@ -19,8 +22,12 @@ import java.net.Socket;
 public final class Ping {
   private Ping() {}
 
-  /** Throws if the ping fails, or if Lettuce's use of epoll does not match the argument. */
+  /**
+   * Throws if Netty's versions are mixed, if the ping fails, or if Lettuce's use of epoll does not
+   * match the argument.
+   */
   public static void main(String[] args) throws IOException {
+    requireOneNetty();
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
         RedisClient client = RedisClient.create("redis://127.0.0.1:" + server.getLocalPort())) {
       Thread redis = new Thread(() -> serve(server));
@@ -30,6 +37,18 @@ public final class Ping {
     }
     if (EpollProvider.isAvailable() != Boolean.parseBoolean(args[0])) {
       throw new AssertionError("Lettuce must use epoll only if the application has brought it");
+    }
+  }
+
+  /** A ping without TLS can work with a mix, too. */
+  private static void requireOneNetty() {
+    Map<String, String> versions = new TreeMap<>();
+    Version.identify().forEach((jar, version) -> versions.put(jar, version.artifactVersion()));
+    System.out.println("consumer: " + versions);
+    // Lettuce does not ask for these, so they may keep Pacekeeper's version.
+    versions.keySet().removeIf(jar -> jar.endsWith("-epoll"));
+    if (versions.values().stream().distinct().count() != 1) {
+      throw new AssertionError("Netty's jars must have one version: " + versions);
     }
   }
 
