@@ -120,6 +120,11 @@
       </dependency>
       <dependency>
         <groupId>io.pacekeeper</groupId>
+        <artifactId>ha-zookeeper-netty</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.pacekeeper</groupId>
         <artifactId>ha-postgresql</artifactId>
         <version>${project.version}</version>
       </dependency>

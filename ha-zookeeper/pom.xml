@@ -34,6 +34,10 @@
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.pacekeeper</groupId>
+      <artifactId>ha-zookeeper-netty</artifactId>
+    </dependency>
     <!--
       ZooKeeper's TLS asks the classes of epoll whether it is available. Without a classifier, this jar has no native
       library, and only brings those classes. As a direct dependency, they would displace those of an application's own epoll.
@@ -43,7 +47,7 @@
       <artifactId>netty-transport-native-epoll</artifactId>
       <version>${zookeeper-netty.version}</version>
       <scope>runtime</scope>
-      <!-- These come with ZooKeeper. From here they would tie with an application's newer ones, and could win. -->
+      <!-- These come with ha-zookeeper-netty. From here they would tie with an application's newer ones, and could win. -->
       <exclusions>
         <exclusion>
           <groupId>io.netty</groupId>
@@ -71,7 +75,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- ZooKeeper's server needs these two, and a standalone node runs one. -->
+    <!-- An embedded ensemble needs these two. A standalone node needs Snappy, and with ZooKeeper 3.9 both. -->
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-core</artifactId>

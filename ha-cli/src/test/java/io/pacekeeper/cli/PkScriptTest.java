@@ -38,6 +38,7 @@ class PkScriptTest {
           "ha-core",
           "ha-runtime",
           "ha-store",
+          "ha-zookeeper/netty",
           "ha-zookeeper",
           "ha-postgresql",
           "ha-jobs",

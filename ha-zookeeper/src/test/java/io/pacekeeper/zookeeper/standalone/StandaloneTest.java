@@ -35,8 +35,6 @@ import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class StandaloneTest {
   private static final Duration WAIT = Duration.ofSeconds(60);
@@ -185,10 +183,10 @@ class StandaloneTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"snappy-java", "metrics-core"})
+  @Test
   @Tag("thorough")
-  void anExcludedLibraryIsNamed(String library) throws Exception {
+  void anExcludedLibraryIsNamed() throws Exception {
+    String library = "snappy-java";
     try (Jvm jvm = new Jvm(System.getProperty("java.class.path").replace(library, "absent"))) {
       assertThat(jvm.result()).contains(library, "do not exclude");
     }
