@@ -45,7 +45,7 @@ class ZooKeeperLayerContractTest extends ClusterLayerContract {
     data = directory;
     server = new ServerOfVersion(directory);
     server.start();
-    // ci/newest-zookeeper looks for these lines.
+    // ci/previous-zookeeper looks for these lines.
     int port = HostAndPort.fromString(server.connectString()).getPort();
     System.out.println(FourLetterWordMain.send4LetterWord("127.0.0.1", port, "srvr"));
     System.out.println("Client version: " + Version.getFullVersion());
