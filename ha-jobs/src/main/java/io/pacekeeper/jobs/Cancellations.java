@@ -58,7 +58,7 @@ final class Cancellations {
 
   private void callAfter(Duration delay) {
     if (!ahead.isEmpty() || !open.isEmpty()) {
-      var unused = ActivationTimer.ofNode(job).schedule(delay, job.withLogContext(this::callAll));
+      var _ = ActivationTimer.ofNode(job).schedule(delay, job.withLogContext(this::callAll));
     }
   }
 

@@ -167,10 +167,10 @@ final class JobAgent implements ResourceAgent {
       CompletableFuture<Boolean> ready = host.ready().toCompletableFuture();
       if (!ready.isDone()) {
         machine.setReady(false);
-        var unused =
+        var _ =
             ready.thenRun(
                 () -> {
-                  var unusedTask =
+                  var _ =
                       timer.schedule(Duration.ZERO, () -> tell(() -> machine.setReady(true)));
                 });
       }

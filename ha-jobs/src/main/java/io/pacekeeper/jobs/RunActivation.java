@@ -90,7 +90,7 @@ final class RunActivation implements JobRun, Activation {
   void revoke() {
     revoked = true;
     if (!actions.isEmpty()) {
-      var unused =
+      var _ =
           ActivationTimer.ofNode(job).schedule(Duration.ZERO, withLogContext(this::runActions));
     }
   }

@@ -142,7 +142,7 @@ final class RunTransaction {
 
   /** Bounds how long a run that ignores its interrupt keeps its locks. */
   void interrupted() {
-    var unused = ActivationTimer.ofNode(job).schedule(JobMachine.STOP_MARGIN, this::end);
+    var _ = ActivationTimer.ofNode(job).schedule(JobMachine.STOP_MARGIN, this::end);
   }
 
   private synchronized void end() {

@@ -96,7 +96,7 @@ final class StatementWatch implements JobRun.Registration {
       freeAtNanos = now;
       call(abort);
     }
-    var unused = ActivationTimer.ofNode(run).schedule(LOOK_EVERY, run.withLogContext(this::look));
+    var _ = ActivationTimer.ofNode(run).schedule(LOOK_EVERY, run.withLogContext(this::look));
   }
 
   /** A wait may take as long as the stop has left, so the run has half of the time to end in. */

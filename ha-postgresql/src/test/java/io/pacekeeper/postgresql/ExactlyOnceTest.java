@@ -498,7 +498,7 @@ class ExactlyOnceTest extends OnPostgres {
                 statement.execute("insert into charge values (1)");
                 swallowed.set(catchThrowable(() -> failing.of(run, work)));
                 for (int i = 0; i < 2; i++) {
-                  var unused =
+                  var _ =
                       catchThrowable(() -> statement.execute("insert into charge values (2)"));
                 }
                 work.commit();

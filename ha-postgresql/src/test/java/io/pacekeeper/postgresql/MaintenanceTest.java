@@ -129,7 +129,7 @@ class MaintenanceTest extends OnPostgres {
             .retryDelay(Duration.ZERO);
     node.add(billing.build());
     soon().until(() -> node.isActive("billing"));
-    var unused = queue("vacuum full pacekeeper.saved");
+    var _ = queue("vacuum full pacekeeper.saved");
     soon()
         .until(
             () ->

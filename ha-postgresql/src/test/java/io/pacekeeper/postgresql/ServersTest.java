@@ -52,7 +52,7 @@ class ServersTest extends OnPostgres {
         public void connect(SocketAddress address, int timeout) throws IOException {
           if (((InetSocketAddress) address).getPort() == SILENT_PORT && timeout > 1) {
             SILENT_ATTEMPTS.incrementAndGet();
-            var unused =
+            var _ =
                 Uninterruptibles.awaitUninterruptibly(
                     new CountDownLatch(1), Duration.ofMillis(timeout));
             throw new SocketTimeoutException("Connect timed out");

@@ -213,7 +213,7 @@ public final class ServiceLocator {
     }
     try {
       // Without the reports, the answer still has what was published.
-      boolean unused =
+      var _ =
           complete.await((until == null ? own : until) - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

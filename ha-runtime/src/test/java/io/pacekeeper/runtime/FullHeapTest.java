@@ -84,7 +84,7 @@ class FullHeapTest {
       CountDownLatch failed = new CountDownLatch(1);
       CountDownLatch ready = new CountDownLatch(1);
       HaNode node = FakeNodeBuilder.on(() -> new FillingLayer(ready)).node("node1").start();
-      var unused = node.whenClosed().exceptionally(e -> countDown(failed));
+      var _ = node.whenClosed().exceptionally(e -> countDown(failed));
       ready.countDown();
       free();
       return failed;
@@ -173,7 +173,7 @@ class FullHeapTest {
               .node("node2")
               .fencingDevice(FencingDeviceDefinition.builder("ipmi").hosts("node1").build(), device)
               .start();
-      var unused = node.whenClosed().exceptionally(e -> countDown(reported));
+      var _ = node.whenClosed().exceptionally(e -> countDown(reported));
       ready.countDown();
       free();
       return reported;

@@ -209,7 +209,7 @@ class ShutdownTest {
       }
       if (how.equals("exit in task") && node.awaitActive("ledger", Duration.ofMinutes(1))) {
         var timer = node.activation("ledger").orElseThrow().timer();
-        var unused = timer.schedule(Duration.ZERO, () -> exit("task"));
+        var _ = timer.schedule(Duration.ZERO, () -> exit("task"));
       }
       if (how.startsWith("exit in")) {
         if (how.equals("exit in stop")) {

@@ -71,7 +71,7 @@ public final class ClientLocator implements AutoCloseable {
     if (answered.getCount() > 0) {
       try {
         // Without a read, the answer is empty and stale.
-        boolean unused = answered.await(begin() - System.nanoTime(), TimeUnit.NANOSECONDS);
+        var _ = answered.await(begin() - System.nanoTime(), TimeUnit.NANOSECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

@@ -46,7 +46,7 @@ public final class Waits {
    * Begins a task that ignores the interrupt of a stop. The next one is from the end of its JVM.
    */
   public static AutoCloseable inATaskForEver(Activation activation) {
-    var unused =
+    var _ =
         activation
             .timer()
             .schedule(

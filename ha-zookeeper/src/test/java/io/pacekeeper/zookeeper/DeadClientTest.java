@@ -65,7 +65,7 @@ class DeadClientTest {
       String client = ClientThread.named(standby::join);
 
       thread.kill(client, proxy);
-      var unused = active.leave();
+      var _ = active.leave();
 
       await().atMost(SOON).until(() -> standby.isActive("ledger"));
     }

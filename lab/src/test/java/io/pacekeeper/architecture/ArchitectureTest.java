@@ -496,7 +496,7 @@ class ArchitectureTest {
     Map<String, Boolean> known = new HashMap<>();
     return describe(
         inside.getDescription(),
-        type -> known.computeIfAbsent(type.getPackageName(), unused -> inside.test(type)));
+        type -> known.computeIfAbsent(type.getPackageName(), _ -> inside.test(type)));
   }
 
   private boolean isAmbient(JavaAccess<?> access) {

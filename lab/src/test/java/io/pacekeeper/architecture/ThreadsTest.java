@@ -258,7 +258,7 @@ class ThreadsTest {
                       .companion(Companion.PREFERRED)
                       .startupDelay(Duration.ZERO)
                       .resource(
-                          Resource.whileRunning("ledger", unused -> new CountDownLatch(1).await())
+                          Resource.whileRunning("ledger", _ -> new CountDownLatch(1).await())
                               .build())
                       .join());
       Thread starter = new Thread(group, joining, "starter");

@@ -67,7 +67,7 @@ public final class ShardBenchmark {
           Measurement measurement =
               run(placer, server.store(), folder.resolve(repetition + "-" + placer));
           System.err.println(placer.title + ": " + measurement);
-          measurements.computeIfAbsent(placer, unused -> new ArrayList<>()).add(measurement);
+          measurements.computeIfAbsent(placer, _ -> new ArrayList<>()).add(measurement);
           server.store().clear();
           server.forget();
         }

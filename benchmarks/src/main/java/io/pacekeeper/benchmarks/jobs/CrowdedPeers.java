@@ -44,7 +44,7 @@ final class CrowdedPeers {
     }
     for (String job : jobs) {
       Runnable run = () -> body.accept(job, Instant.now().truncatedTo(ChronoUnit.MINUTES));
-      var unused =
+      var _ =
           timer.schedule(
               () ->
                   locks.executeWithLock(run, new LockConfiguration(Instant.now(), job, HOLD, HOLD)),

@@ -75,7 +75,7 @@ public final class MethodStage {
       BiConsumer<@Nullable Object, @Nullable Throwable> action) {
     seen.add(stage);
     // Use whenComplete(), because not every CompletionStage supports toCompletableFuture().
-    var unused =
+    var _ =
         stage.whenComplete(
             (result, thrown) -> {
               if (result instanceof CompletionStage<?> inner && !seen.contains(inner)) {
@@ -131,8 +131,8 @@ public final class MethodStage {
         timer.await(end, timeout);
       } else {
         CountDownLatch done = new CountDownLatch(1);
-        var unused = end.thenRun(done::countDown);
-        var unusedInTime = done.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = end.thenRun(done::countDown);
+        var _ = done.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
       }
     } finally {
       WAITING.remove(Thread.currentThread());

@@ -309,7 +309,7 @@ class JobAdviceTest extends AdviceFixture {
 
     // On the thread of the test, leave() would let the time pass until the node has left.
     HaNode node = cluster.node(home);
-    var unused =
+    var _ =
         node.activation("billing").orElseThrow().timer().schedule(Duration.ZERO, node::leave);
     settle();
 

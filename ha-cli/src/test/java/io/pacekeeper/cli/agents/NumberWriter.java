@@ -34,7 +34,7 @@ final class NumberWriter implements AutoCloseable {
     for (String address : addresses) {
       Session session = new Session(address);
       sessions.add(session);
-      var unused = threads.scheduleWithFixedDelay(session::write, 0, 50, TimeUnit.MILLISECONDS);
+      var _ = threads.scheduleWithFixedDelay(session::write, 0, 50, TimeUnit.MILLISECONDS);
     }
   }
 

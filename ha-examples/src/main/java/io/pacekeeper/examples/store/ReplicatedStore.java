@@ -63,7 +63,7 @@ public class ReplicatedStore {
     promotion = activation;
     token = activation.fencingToken();
     activation.promotionScore(Score.INFINITY); // so no replica displaces the primary
-    var unused = activation.timer().schedule(Duration.ZERO, () -> keepReplicasUpToDate(activation));
+    var _ = activation.timer().schedule(Duration.ZERO, () -> keepReplicasUpToDate(activation));
   }
 
   @Demote
@@ -124,7 +124,7 @@ public class ReplicatedStore {
   /** A replica that is new or has missed entries catches up, even if nobody writes. */
   private synchronized void keepReplicasUpToDate(Activation primary) {
     if (primary.isValid()) {
-      var unused = primary.timer().schedule(SECOND, () -> keepReplicasUpToDate(primary));
+      var _ = primary.timer().schedule(SECOND, () -> keepReplicasUpToDate(primary));
       replicate(journal.size());
     }
   }

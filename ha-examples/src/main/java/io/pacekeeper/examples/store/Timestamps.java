@@ -23,7 +23,7 @@ public class Timestamps {
 
   @Start
   public void start(Activation activation) {
-    var unused = activation.timer().schedule(Duration.ofMinutes(1), () -> write(activation));
+    var _ = activation.timer().schedule(Duration.ofMinutes(1), () -> write(activation));
   }
 
   /** The lock makes the stop wait for a write. Later writes find their activation ended. */

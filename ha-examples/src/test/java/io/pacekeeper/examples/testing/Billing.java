@@ -25,7 +25,7 @@ public class Billing {
   @Start
   public void start() {
     timer = Executors.newSingleThreadScheduledExecutor();
-    var unused = timer.scheduleAtFixedRate(bank::collect, 0, 1, TimeUnit.MILLISECONDS);
+    var _ = timer.scheduleAtFixedRate(bank::collect, 0, 1, TimeUnit.MILLISECONDS);
   }
 
   @Stop

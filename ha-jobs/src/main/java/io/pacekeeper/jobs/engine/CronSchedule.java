@@ -86,7 +86,7 @@ public final class CronSchedule implements Schedule {
       // Reject an expression that is never due, such as one for 30 February: the search for a due
       // time then throws. Search from 2050, so that past changes of time zone rules play no part.
       Instant probe = Instant.parse("2050-01-01T00:00:00Z");
-      var unused = schedule.after(probe, probe);
+      var _ = schedule.after(probe, probe);
       return schedule;
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(

@@ -62,7 +62,7 @@ final class ConnectionProbe {
   /** Begins a probe even if none is due, and waits briefly for its end. */
   void lookNow(SqlConnection used) {
     begin(used);
-    var unused =
+    var _ =
         Uninterruptibles.awaitUninterruptibly(ended, MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
   }
 

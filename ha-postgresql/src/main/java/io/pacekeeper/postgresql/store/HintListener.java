@@ -42,7 +42,7 @@ final class HintListener implements AutoCloseable {
       try (SqlConnection connection = options.connect()) {
         listen(connection);
       } catch (SQLException e) {
-        var unused =
+        var _ =
             Uninterruptibles.awaitUninterruptibly(closed, RETRY.toNanos(), TimeUnit.NANOSECONDS);
       }
     }

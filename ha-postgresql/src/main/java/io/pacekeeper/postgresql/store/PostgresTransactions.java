@@ -84,7 +84,7 @@ final class PostgresTransactions implements SharedTransactions {
       if (hasWaitedEnough(instance, begun, e)) {
         // The blocking transaction may be abandoned, and then nothing else would end it.
         waitingSince.remove(instance);
-        var unused = settle(instance, token, EVICTION);
+        var _ = settle(instance, token, EVICTION);
         if (!SqlErrors.is(e, SqlErrors.CHECKPOINTS_LOCKED)) {
           throw refusal(
               instance,
@@ -219,7 +219,7 @@ final class PostgresTransactions implements SharedTransactions {
   public void end(String instance, long token) {
     waitingSince.remove(instance);
     ended.put(instance, token);
-    var unused = layer.ask(this::endAll);
+    var _ = layer.ask(this::endAll);
   }
 
   /** All stops share one request, or a renewal would wait behind a thousand shards. */

@@ -209,7 +209,7 @@ final class RequestLoop {
     losses.close();
     queue.wake();
     if (waits) {
-      var unused =
+      var _ =
           Uninterruptibles.awaitUninterruptibly(
               ended, CLOSE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
     }

@@ -112,7 +112,7 @@ public final class Administration implements ClusterAdmin {
   /** Leaves the rest of a change to another thread, and returns what the caller can count on. */
   private String handOver(Verb rest, Requester caller) {
     try {
-      var unused = detached(rest, caller);
+      var _ = detached(rest, caller);
       return "the change goes on";
     } catch (ChangeRefusedException noThread) {
       return "what was stored stays in force";

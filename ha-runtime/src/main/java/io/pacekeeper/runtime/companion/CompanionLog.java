@@ -46,7 +46,7 @@ final class CompanionLog implements AutoCloseable {
 
   /** Queues a line for the log file, or drops the line if the queue is full. Never blocks. */
   void add(String line) {
-    boolean unused = lines.offer(Optional.of(line));
+    var _ = lines.offer(Optional.of(line));
   }
 
   private void run() {

@@ -59,7 +59,7 @@ final class KillNotice implements AutoCloseable {
   private void write(String start, String why) {
     // Use concat instead of +, whose first use costs milliseconds. A console stops showing output
     // once the killed JVM is gone, so a notice that comes even slightly late may never be seen.
-    boolean unused = notice.offer(Optional.of(start.concat(why).concat("\n")));
+    var _ = notice.offer(Optional.of(start.concat(why).concat("\n")));
   }
 
   /**
@@ -68,7 +68,7 @@ final class KillNotice implements AutoCloseable {
    * to exit. Never blocks.
    */
   void release() {
-    boolean unused = notice.offer(Optional.empty());
+    var _ = notice.offer(Optional.empty());
   }
 
   private void run() {

@@ -123,7 +123,7 @@ public final class DeviceCalls implements AutoCloseable {
     lock.lock();
     try {
       if (!closed) {
-        ScheduledFuture<?> unused = schedule(delay, action);
+        var _ = schedule(delay, action);
       }
     } finally {
       lock.unlock();

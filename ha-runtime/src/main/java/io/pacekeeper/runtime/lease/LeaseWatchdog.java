@@ -140,7 +140,7 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
    */
   public void useThrottling(Supplier<String> finding) {
     throttling = finding;
-    var unused = finding.get(); // Its first call needs the heap.
+    var _ = finding.get(); // Its first call needs the heap.
   }
 
   /**
@@ -202,7 +202,7 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
   private static void awaitShorterGrace(OuterWatchdog outer) {
     try {
       // A companion that is only slow still finds the message in its pipe.
-      boolean unused = outer.awaitArmed(Duration.ofNanos(LOOK_EVERY_NANOS));
+      var _ = outer.awaitArmed(Duration.ofNanos(LOOK_EVERY_NANOS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -398,7 +398,7 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
     if (!words.say(reason, lateNanos, throttled()) && outer != null) {
       killLater(outer, reason);
       try {
-        var unused = outer.awaitArmed(Duration.ofNanos(wordNanos - Math.max(0, lateNanos)));
+        var _ = outer.awaitArmed(Duration.ofNanos(wordNanos - Math.max(0, lateNanos)));
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

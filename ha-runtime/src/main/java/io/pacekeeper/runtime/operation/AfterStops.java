@@ -23,7 +23,7 @@ final class AfterStops<T> extends CompletableFuture<T> {
 
   static <T> CompletionStage<T> copyOf(CompletionStage<T> stage, RunningOperations operations) {
     AfterStops<T> copy = new AfterStops<>(operations);
-    var unused =
+    var _ =
         stage.whenComplete(
             (value, failure) -> {
               if (failure == null) {

@@ -56,7 +56,7 @@ final class RunThreads {
   /** Starts a thread in the background, for a run that is about to begin. */
   synchronized void prepare() {
     if (toStart == 0) {
-      var unusedTask = timer.schedule(Duration.ZERO, new RestartingRunnable(this::startAll));
+      var _ = timer.schedule(Duration.ZERO, new RestartingRunnable(this::startAll));
     }
     toStart++;
     unused++;

@@ -95,7 +95,7 @@ class FailedWorkTest {
           }
         },
         Runnable::run);
-    ResourceAgent agent = GuavaResource.of("feed", unused -> service).build().newAgent();
+    ResourceAgent agent = GuavaResource.of("feed", _ -> service).build().newAgent();
     agent.start(activation);
     working.await();
     return agent;

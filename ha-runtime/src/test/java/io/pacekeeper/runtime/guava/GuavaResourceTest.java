@@ -26,7 +26,7 @@ class GuavaResourceTest {
   private final ResourceAgent agent = agentOf(service);
 
   private static ResourceAgent agentOf(Service service) {
-    return GuavaResource.of("feed", unused -> service).build().newAgent();
+    return GuavaResource.of("feed", _ -> service).build().newAgent();
   }
 
   private static final class Manual extends AbstractService {

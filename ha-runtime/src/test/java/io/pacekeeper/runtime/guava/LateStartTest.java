@@ -124,7 +124,7 @@ class LateStartTest {
                 getClass().getClassLoader(),
                 new Class<?>[] {Activation.class},
                 (proxy, method, arguments) -> null);
-    ResourceAgent agent = GuavaResource.of("feed", unused -> service).build().newAgent();
+    ResourceAgent agent = GuavaResource.of("feed", _ -> service).build().newAgent();
     Thread.currentThread().interrupt();
     assertThatThrownBy(() -> agent.start(activation)).isInstanceOf(InterruptedException.class);
     Thread.currentThread().interrupt();

@@ -30,7 +30,7 @@ class RunThreadsTest {
 
     synchronized (runs) {
       for (int i = 0; i < 20; i++) {
-        var unused = runs.submit(begun::countDown);
+        var _ = runs.submit(begun::countDown);
       }
 
       assertThat(begun.await(30, SECONDS)).isTrue();
@@ -44,7 +44,7 @@ class RunThreadsTest {
     CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
 
     threads.get(0).interrupt();
-    var unused = runs.submit(() -> interrupted.complete(Thread.interrupted()));
+    var _ = runs.submit(() -> interrupted.complete(Thread.interrupted()));
 
     assertThat(interrupted.get(30, SECONDS)).isFalse();
   }

@@ -130,7 +130,7 @@ class SystemTimerTest {
     }
 
     for (int i = 0; i < 50; i++) {
-      var unused = timer.runs().submit(all::arriveAndAwaitAdvance);
+      var _ = timer.runs().submit(all::arriveAndAwaitAdvance);
     }
 
     assertThat(all.awaitAdvanceInterruptibly(0, 30, SECONDS)).isEqualTo(1);

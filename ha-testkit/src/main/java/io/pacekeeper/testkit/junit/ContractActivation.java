@@ -56,7 +56,7 @@ final class ContractActivation implements Activation, BodyHost, StageHost {
     stop = new Stop(timeout, TIMER.nanoTime());
     timer.reopen();
     if (!actions.isEmpty()) {
-      var unused = TIMER.schedule(Duration.ZERO, this::runActions);
+      var _ = TIMER.schedule(Duration.ZERO, this::runActions);
     }
   }
 

@@ -59,7 +59,7 @@ final class WatchedAgent implements ResourceAgent {
   private static void afterTasks(@Nullable Activation ended, Runnable action) {
     if (ended != null && ended.timer() instanceof ActivationTimer timer) {
       timer.close();
-      var unused = timer.endOfRunning().thenRun(action);
+      var _ = timer.endOfRunning().thenRun(action);
     } else {
       action.run();
     }

@@ -23,7 +23,7 @@ public final class RealTimeline implements Timeline, AutoCloseable {
   @Override
   public void after(long delayNanos, Runnable action) {
     try {
-      var unused = thread.schedule(() -> run(action), delayNanos, TimeUnit.NANOSECONDS);
+      var _ = thread.schedule(() -> run(action), delayNanos, TimeUnit.NANOSECONDS);
     } catch (RejectedExecutionException closed) {
       // The store was closed: nothing happens any more.
     }

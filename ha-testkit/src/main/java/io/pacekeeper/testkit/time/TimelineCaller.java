@@ -103,7 +103,7 @@ public final class TimelineCaller implements Waiting {
   public boolean until(Future<?> future, Duration timeout) {
     if (!future.isDone()) {
       long turn = turns;
-      var unused =
+      var _ =
           ((CompletableFuture<?>) future)
               .whenComplete((value, failure) -> timeline.after(0, () -> resume(turn)));
       pause(timeout);

@@ -78,7 +78,7 @@ class BrokenAgentsTest {
         Resource.whileOpen(
             "mailer",
             activation -> {
-              var unused = executor.submit(() -> endOfTest.await(60, SECONDS));
+              var _ = executor.submit(() -> endOfTest.await(60, SECONDS));
               return executor::shutdown;
             });
 

@@ -211,7 +211,7 @@ class CheckpointsTest {
           stopping.set(true);
           assertThatThrownBy(() -> own.save("offset", "1")).hasMessageContaining("in time");
         };
-    var unused = admin.move("ledger").sticky().applyAsync();
+    var _ = admin.move("ledger").sticky().applyAsync();
     cluster.await(stopping::get);
 
     cluster.cutOff(node);

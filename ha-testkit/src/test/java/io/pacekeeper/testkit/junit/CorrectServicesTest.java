@@ -110,7 +110,7 @@ class CorrectServicesTest {
 
     private AutoCloseable open(Activation activation) {
       ExecutorService executor = Executors.newSingleThreadExecutor();
-      var unused =
+      var _ =
           CompletableFuture.runAsync(() -> loop(activation), executor)
               .whenComplete((nothing, failure) -> activation.failed("it has ended"));
       return () -> {

@@ -179,7 +179,7 @@ class FailedServicesTest {
             "billing",
             activation -> {
               ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-              var unused =
+              var _ =
                   timer.scheduleAtFixedRate(
                       () -> {
                         cluster.expectActive("billing");

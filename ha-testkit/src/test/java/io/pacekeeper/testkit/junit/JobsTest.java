@@ -94,7 +94,7 @@ class JobsTest {
   /** On the thread of the test, {@code leave} would wait until the node has left. */
   private void beginToLeave(String name) {
     HaNode node = cluster.node(name);
-    var unused = runs.get(0).activation().timer().schedule(Duration.ZERO, node::leave);
+    var _ = runs.get(0).activation().timer().schedule(Duration.ZERO, node::leave);
   }
 
   private JobStatus stored() {

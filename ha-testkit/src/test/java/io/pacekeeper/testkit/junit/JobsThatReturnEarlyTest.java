@@ -143,7 +143,7 @@ class JobsThatReturnEarlyTest {
     @HaJob(value = "invoices", fixedRate = "720h")
     public CompletionStage<?> send(JobRun run) {
       CompletableFuture<Boolean> done = new CompletableFuture<>();
-      var unused = run.onCancel(() -> done.complete(true));
+      var _ = run.onCancel(() -> done.complete(true));
       return done;
     }
   }

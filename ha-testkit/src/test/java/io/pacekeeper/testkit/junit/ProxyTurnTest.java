@@ -71,7 +71,7 @@ class ProxyTurnTest {
     AtomicBoolean done = new AtomicBoolean();
     threads.execute(
         () -> {
-          var unused = Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1), ofMillis(200));
+          var _ = Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1), ofMillis(200));
           done.set(true);
         });
 

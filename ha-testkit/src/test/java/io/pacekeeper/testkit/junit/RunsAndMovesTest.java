@@ -59,7 +59,7 @@ class RunsAndMovesTest {
   }
 
   private static void leave(HaNode node) {
-    var unused = node.leave();
+    var _ = node.leave();
   }
 
   private Job report() {
@@ -143,7 +143,7 @@ class RunsAndMovesTest {
 
     if (leaves) {
       HaNode node = cluster.node("node1");
-      var unused = open.get("unrelated").timer().schedule(Duration.ZERO, () -> leave(node));
+      var _ = open.get("unrelated").timer().schedule(Duration.ZERO, () -> leave(node));
     } else {
       cluster.admin().standby("node1").apply();
     }
@@ -176,7 +176,7 @@ class RunsAndMovesTest {
                 .resource(longReport(job -> on(jobOn, job).after("ledger"))));
     HaNode node = cluster.node("node1");
 
-    var unused = open.get("ledger").timer().schedule(Duration.ZERO, () -> leave(node));
+    var _ = open.get("ledger").timer().schedule(Duration.ZERO, () -> leave(node));
     cluster.advance(ofMinutes(2));
     assertThat(stops).isEmpty();
 
@@ -513,7 +513,7 @@ class RunsAndMovesTest {
     }
 
     HaNode last = cluster.node("node3");
-    var unused =
+    var _ =
         last.activation("report").orElseThrow().timer().schedule(Duration.ZERO, () -> leave(last));
     cluster.advance(ofSeconds(10));
 

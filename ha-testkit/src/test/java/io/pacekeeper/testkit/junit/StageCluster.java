@@ -116,7 +116,7 @@ final class StageCluster implements AutoCloseable {
   }
 
   void standby(String node) {
-    var unused = cluster.admin().standby(node).applyAsync();
+    var _ = cluster.admin().standby(node).applyAsync();
   }
 
   /** Lets a node leave, as at SIGTERM, and passes time until it has left or was halted. */

@@ -74,7 +74,7 @@ class StageJobsTest {
                 work.close();
                 sink.success(true);
               };
-          var unused = run.activation().timer().schedule(ofSeconds(seconds), end);
+          var _ = run.activation().timer().schedule(ofSeconds(seconds), end);
         });
   }
 

@@ -49,7 +49,7 @@ class StageOperationsTest {
 
   private static CompletionStage<?> after(int seconds, Activation activation) {
     CompletableFuture<Boolean> stage = new CompletableFuture<>();
-    var unused = activation.timer().schedule(ofSeconds(seconds), () -> stage.complete(true));
+    var _ = activation.timer().schedule(ofSeconds(seconds), () -> stage.complete(true));
     return stage;
   }
 

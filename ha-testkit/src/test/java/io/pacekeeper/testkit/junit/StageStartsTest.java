@@ -59,7 +59,7 @@ class StageStartsTest {
     /** The first attempt in the cluster takes this long, and later ones take no time. */
     CompletionStage<?> connectIn(int seconds, Activation activation) {
       CompletableFuture<Boolean> stage = begin(activation);
-      var unused =
+      var _ =
           activation
               .timer()
               .schedule(ofSeconds(nodes.attempt() ? seconds : 0), () -> connect(stage));
@@ -78,7 +78,7 @@ class StageStartsTest {
       } else if (databaseIsUp) {
         connect(stage);
       } else {
-        var unused =
+        var _ =
             activation.timer().schedule(ofSeconds(3), () -> retry(activation, stage, closed));
       }
     }
@@ -613,7 +613,7 @@ class StageStartsTest {
       public CompletionStage<?> start(Activation shard) {
         CompletableFuture<Boolean> stage = new CompletableFuture<>();
         boolean slow = shard.instance() == 4 && nodes.attempt();
-        var unused = shard.timer().schedule(ofSeconds(slow ? 35 : 0), () -> stage.complete(true));
+        var _ = shard.timer().schedule(ofSeconds(slow ? 35 : 0), () -> stage.complete(true));
         return stage;
       }
 

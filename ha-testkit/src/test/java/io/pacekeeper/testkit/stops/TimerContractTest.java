@@ -38,7 +38,7 @@ class TimerContractTest extends ResourceAgentContract {
     }
 
     private void work(ServiceTimer timer, CountDownLatch begun) {
-      var unused =
+      var _ =
           timer.schedule(
               Duration.ZERO,
               () -> {
@@ -60,7 +60,7 @@ class TimerContractTest extends ResourceAgentContract {
         return CompletableFuture.completedStage(true);
       }
       CompletableFuture<Boolean> flushed = new CompletableFuture<>();
-      var unused = activation.timer().schedule(Duration.ZERO, () -> flushed.complete(true));
+      var _ = activation.timer().schedule(Duration.ZERO, () -> flushed.complete(true));
       return flushed;
     }
 

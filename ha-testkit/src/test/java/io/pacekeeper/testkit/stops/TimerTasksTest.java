@@ -123,7 +123,7 @@ class TimerTasksTest extends StopFixture {
           poll(activation, batches);
           return true;
         };
-    var unused = activation.timer().schedule(Duration.ofSeconds(2), new FutureTask<>(batch));
+    var _ = activation.timer().schedule(Duration.ofSeconds(2), new FutureTask<>(batch));
   }
 
   @Test
@@ -137,7 +137,7 @@ class TimerTasksTest extends StopFixture {
                 activation ->
                     () -> {
                       ServiceTimer timer = activation.timer();
-                      var unused =
+                      var _ =
                           timer.schedule(Duration.ofSeconds(1), () -> flushed.complete(true));
                       timer.await(flushed, Duration.ofSeconds(2));
                       left.add(timer.schedule(Duration.ofSeconds(1), () -> {}));
@@ -156,7 +156,7 @@ class TimerTasksTest extends StopFixture {
     HaNode node = cluster.node(name);
     ServiceTimer timer = node.activation(id).orElseThrow().timer();
 
-    var unused =
+    var _ =
         timer.schedule(
             Duration.ZERO,
             () -> {
@@ -194,7 +194,7 @@ class TimerTasksTest extends StopFixture {
         Resource.whileOpen(
                 "other",
                 activation -> {
-                  var unused = work(activation, Duration.ofHours(1));
+                  var _ = work(activation, Duration.ofHours(1));
                   return () -> {};
                 })
             .cloned(clone -> {})
@@ -276,7 +276,7 @@ class TimerTasksTest extends StopFixture {
 
                   @Override
                   public void promote(Activation activation) {
-                    var unused = work(activation, task);
+                    var _ = work(activation, task);
                   }
 
                   @Override
@@ -296,7 +296,7 @@ class TimerTasksTest extends StopFixture {
             Duration.ofSeconds(1),
             run -> {
               if (found.isEmpty()) {
-                var unused = work(run.activation(), Duration.ofSeconds(8));
+                var _ = work(run.activation(), Duration.ofSeconds(8));
               }
             });
     cluster.start(node -> node.resource(job.build()));

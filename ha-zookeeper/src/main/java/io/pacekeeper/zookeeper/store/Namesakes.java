@@ -161,7 +161,7 @@ final class Namesakes {
           zooKeeper.getChildren(
               parent,
               false,
-              (answer, same, unused, children) -> {
+              (answer, same, _, children) -> {
                 if (children == null) {
                   none.accept(okIfConnected(Code.get(answer)));
                 } else {

@@ -110,7 +110,7 @@ final class OpenClusterGuard {
     zooKeeper.sync(paths.root(), (rc, path, context) -> {}, null);
     access.read(zooKeeper, code -> read.countDown());
     try {
-      var unused = read.await(options.serverTimeout().toNanos(), TimeUnit.NANOSECONDS);
+      var _ = read.await(options.serverTimeout().toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -57,7 +57,7 @@ final class OutageReport {
     }
     if (nanos - current.tryAtNanos >= 0) {
       current.tryAtNanos = nanos + TRY_EVERY_NANOS;
-      var unused = trials.get().thenAccept(finding -> found(current, finding, nanos));
+      var _ = trials.get().thenAccept(finding -> found(current, finding, nanos));
     }
   }
 

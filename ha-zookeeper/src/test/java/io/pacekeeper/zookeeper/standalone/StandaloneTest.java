@@ -45,7 +45,7 @@ class StandaloneTest {
   @TempDir Path folder;
 
   private static Resource service(String id) {
-    return Resource.whileRunning(id, unused -> new CountDownLatch(1).await()).checkpoints().build();
+    return Resource.whileRunning(id, _ -> new CountDownLatch(1).await()).checkpoints().build();
   }
 
   private static ZooKeeperNode.Builder node(Path folder) {

@@ -45,7 +45,7 @@ class TaskAwaitsItsStopTest {
             }
           };
 
-      var unused =
+      var _ =
           node.activation("relay")
               .orElseThrow()
               .timer()

@@ -41,7 +41,7 @@ public class Ledger {
             });
     // Not @Scheduled, which would run on every instance of the application.
     bookings = Executors.newSingleThreadScheduledExecutor();
-    var unused =
+    var _ =
         bookings.scheduleWithFixedDelay(() -> book(activation), 0, 50, TimeUnit.MILLISECONDS);
   }
 

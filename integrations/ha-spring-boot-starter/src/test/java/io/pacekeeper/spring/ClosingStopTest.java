@@ -53,7 +53,7 @@ class ClosingStopTest {
             .build();
     node.start();
     await().until(() -> node.isActive("ledger"));
-    var unused = node.leave();
+    var _ = node.leave();
     try {
       assertThat(returned).succeedsWithin(Duration.ofSeconds(5));
     } finally {

@@ -142,7 +142,7 @@ class HeldUpAdviceTest {
 
   private void assertEndsAtItsInterrupt(Executable operation) {
     Thread caller = Thread.currentThread();
-    var unused = waits.thenRun(caller::interrupt);
+    var _ = waits.thenRun(caller::interrupt);
     assertThatThrownBy(operation::execute).hasMessageContaining("did not call it in time");
     assertThat(Thread.interrupted()).isTrue();
   }
@@ -151,7 +151,7 @@ class HeldUpAdviceTest {
   void aStopRunsOnceWithoutItsAdviceWhenTheLeaseEnds() throws Exception {
     ResourceAgent agent = heldUpIn("stop", new Ledger());
     agent.start(activation);
-    var unused = waits.thenRun(this::endTheLease);
+    var _ = waits.thenRun(this::endTheLease);
 
     assertTimeout(Duration.ofSeconds(5), agent::stop);
     letTheAdviceGoOn();
@@ -287,7 +287,7 @@ class HeldUpAdviceTest {
   void aHandoverIsGivenUpWhenTheLeaseEnds() throws Exception {
     ResourceAgent agent = heldUpIn("handOver", new Cache());
     agent.start(activation);
-    var unused = waits.thenRun(this::endTheLease);
+    var _ = waits.thenRun(this::endTheLease);
 
     assertThatThrownBy(agent::migrateTo).hasMessageContaining("did not call it in time");
     letTheAdviceGoOn();

@@ -29,7 +29,7 @@ final class Steps {
 
   static CompletableFuture<Boolean> stage(JobRun run, int seconds) {
     CompletableFuture<Boolean> done = new CompletableFuture<>();
-    var unused = run.activation().timer().schedule(ofSeconds(seconds), () -> done.complete(true));
+    var _ = run.activation().timer().schedule(ofSeconds(seconds), () -> done.complete(true));
     return done;
   }
 }

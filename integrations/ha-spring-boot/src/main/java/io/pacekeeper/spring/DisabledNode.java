@@ -64,7 +64,7 @@ final class DisabledNode implements HaNode {
   @Override
   public boolean awaitActive(String resource, Duration timeout) throws InterruptedException {
     // A caller that asks in a loop must not spin.
-    var unused = open.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+    var _ = open.await(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
     return false;
   }
 

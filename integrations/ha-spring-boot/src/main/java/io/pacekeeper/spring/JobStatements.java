@@ -105,7 +105,7 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
       PGConnection driver = connection.unwrap(PGConnection.class);
       CompletableFuture<Boolean> answered = new CompletableFuture<>();
       request = answered;
-      var unused =
+      var _ =
           ActivationTimer.ofNode(run.activation())
               .schedule(Duration.ZERO, () -> send(driver, answered));
     }

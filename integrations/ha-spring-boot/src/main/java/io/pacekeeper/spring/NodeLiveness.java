@@ -22,7 +22,7 @@ final class NodeLiveness implements SynchronousListener<AvailabilityChangeEvent<
   @Override
   public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
     if (watching.compareAndSet(false, true)) {
-      var unused = closed.whenComplete((nothing, failure) -> publishIfFailed());
+      var _ = closed.whenComplete((nothing, failure) -> publishIfFailed());
     } else if (event.getState() == LivenessState.CORRECT) {
       publishIfFailed();
     }

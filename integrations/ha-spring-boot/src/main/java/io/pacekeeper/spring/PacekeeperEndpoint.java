@@ -140,7 +140,7 @@ final class PacekeeperEndpoint {
     try {
       node.start();
     } catch (StillLeavingException e) {
-      var unused = node.leave().thenRun(this::startIfWanted);
+      var _ = node.leave().thenRun(this::startIfWanted);
     } catch (IllegalStateException e) {
       return problem(STATUS_SERVICE_UNAVAILABLE, whyClosed());
     }

@@ -149,7 +149,7 @@ final class Retries {
       result = CompletableFuture.failedFuture(e);
     }
     if (result instanceof CompletionStage<?> stage) {
-      var unused =
+      var _ =
           stage.whenComplete(
               (value, failure) -> {
                 if (toldToEnd.getAsBoolean()) {
@@ -211,7 +211,7 @@ final class Retries {
    * end.
    */
   void whenOver(Runnable action) {
-    var unused = over.thenRun(action);
+    var _ = over.thenRun(action);
     if (granted != null) {
       granted.onRevoked(action);
     }

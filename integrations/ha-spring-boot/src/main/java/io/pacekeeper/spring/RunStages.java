@@ -65,7 +65,7 @@ final class RunStages {
     }
     CompletableFuture<Boolean> noMoreCalls = adviceIsDone.copy();
     if (answer instanceof CompletionStage<?> ofAdvice) {
-      var unused = ofAdvice.whenComplete((value, failure) -> adviceIsDone.complete(true));
+      var _ = ofAdvice.whenComplete((value, failure) -> adviceIsDone.complete(true));
       if (!adviceIsDone.isDone()) {
         retries.whenOver(() -> noMoreCalls.complete(true));
       }

@@ -72,7 +72,7 @@ final class StageAttempts {
     }
     CompletableFuture<Boolean> noMoreAttempts = new CompletableFuture<>();
     if (answer instanceof CompletionStage<?> ofAdvice) {
-      var unused = ofAdvice.whenComplete((value, failure) -> noMoreAttempts.complete(true));
+      var _ = ofAdvice.whenComplete((value, failure) -> noMoreAttempts.complete(true));
       if (!noMoreAttempts.isDone()) {
         retries.whenOver(() -> noMoreAttempts.complete(true));
       }

@@ -82,7 +82,7 @@ final class TestNode implements NodeBuilderCustomizer {
     synchronized (LOCK) {
       place = ownCluster ? "" : node.localStatus().cluster() + "/" + node.name();
       if (OPEN.put(node, this) == null) {
-        var unused = node.whenClosed().whenComplete((nothing, failure) -> OPEN.remove(node));
+        var _ = node.whenClosed().whenComplete((nothing, failure) -> OPEN.remove(node));
       }
       OPEN.forEach(
           (other, state) -> {

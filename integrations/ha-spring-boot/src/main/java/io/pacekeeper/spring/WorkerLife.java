@@ -49,7 +49,7 @@ final class WorkerLife implements SynchronousListener<ApplicationStartedEvent>, 
         || !environment.getProperty("spring.main.keep-alive", Boolean.class, true)) {
       return;
     }
-    var unused =
+    var _ =
         node.whenClosed()
             .whenComplete(
                 (nothing, failure) -> {

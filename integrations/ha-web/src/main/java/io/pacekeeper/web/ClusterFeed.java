@@ -53,7 +53,7 @@ final class ClusterFeed {
 
   ClusterFeed(Sessions sessions) {
     this.sessions = sessions;
-    Future<?> unused =
+    var _ =
         threads.scheduleWithFixedDelay(
             this::check, CHECK_EVERY.toMillis(), CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
   }

@@ -68,7 +68,7 @@ final class Bystander {
         IntStream.range(0, 7_000)
             .mapToObj("\"name%s\":0"::formatted)
             .collect(joining(",", "{", "}"));
-    var unused = DocumentFormat.parse(names.getBytes(UTF_8));
+    var _ = DocumentFormat.parse(names.getBytes(UTF_8));
     InternCache.instance.clear();
   }
 
@@ -87,7 +87,7 @@ final class Bystander {
   private static IntConsumer node(String address) {
     Resource.Body flap =
         activation -> {
-          boolean unused = new CountDownLatch(1).await(FLAP.toMillis(), TimeUnit.MILLISECONDS);
+          var _ = new CountDownLatch(1).await(FLAP.toMillis(), TimeUnit.MILLISECONDS);
           throw new IllegalStateException("the broker does not answer");
         };
     HaNode node =
@@ -102,7 +102,7 @@ final class Bystander {
       if (pod > 1) {
         node.remove("chore" + (pod - 1));
       }
-      var unused = node.locate("task" + pod);
+      var _ = node.locate("task" + pod);
       poll(node::status, pod);
     };
   }

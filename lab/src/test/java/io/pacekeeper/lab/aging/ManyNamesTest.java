@@ -252,7 +252,7 @@ class ManyNamesTest {
               .thenAcceptAsync(events -> events.body().forEach(this::show));
     }
     if (pods % 10 == 0) {
-      var unused = browser.sendAsync(get("jobs"), BodyHandlers.discarding());
+      var _ = browser.sendAsync(get("jobs"), BodyHandlers.discarding());
     }
   }
 

@@ -135,7 +135,7 @@ public final class LabApplication {
             recorder.note(Kind.STATUS, method, 0, -1, "UNKNOWN " + e);
           }
         };
-    var unused =
+    var _ =
         Executors.newSingleThreadScheduledExecutor()
             .scheduleWithFixedDelay(look, 0, pause.toMillis(), TimeUnit.MILLISECONDS);
   }

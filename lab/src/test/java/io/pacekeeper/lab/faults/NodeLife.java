@@ -33,7 +33,7 @@ final class NodeLife {
     this.name = name;
     this.process = process;
     this.log = log;
-    var unused = process.onExit().thenRun(() -> seenGone(System.nanoTime()));
+    var _ = process.onExit().thenRun(() -> seenGone(System.nanoTime()));
   }
 
   String name() {

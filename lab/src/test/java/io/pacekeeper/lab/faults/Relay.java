@@ -72,7 +72,7 @@ public final class Relay {
       socket.send(packet);
     }
     if (kind != FaultKind.PEER_LOSS) {
-      var unused =
+      var _ =
           sender.schedule(
               () -> {
                 socket.send(packet);

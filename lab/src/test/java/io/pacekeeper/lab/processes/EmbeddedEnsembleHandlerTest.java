@@ -27,7 +27,7 @@ class EmbeddedEnsembleHandlerTest {
           (thread, e) -> System.out.println(HANDLED + e.getMessage()));
       new Thread(
               () -> {
-                var unused = new Scanner(System.in, UTF_8).hasNext();
+                var _ = new Scanner(System.in, UTF_8).hasNext();
                 throw new IllegalStateException("a bug");
               })
           .start();

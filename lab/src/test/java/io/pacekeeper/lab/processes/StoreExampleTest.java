@@ -80,7 +80,7 @@ class StoreExampleTest {
     zooKeeper.start();
     cluster = ZooKeeperCluster.builder(zooKeeper.connectString()).cluster("store").start();
     StoreClient client = new StoreClient(cluster);
-    var unused = writer.scheduleWithFixedDelay(() -> write(client), 0, 10, TimeUnit.MILLISECONDS);
+    var _ = writer.scheduleWithFixedDelay(() -> write(client), 0, 10, TimeUnit.MILLISECONDS);
     Files.createDirectories(folder.resolve("node3"));
     Files.createFile(entries("node3"));
     for (String node : List.of("node1", "node2", "node3")) {

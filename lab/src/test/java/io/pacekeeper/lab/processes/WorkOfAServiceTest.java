@@ -95,7 +95,7 @@ class WorkOfAServiceTest {
             poll(timer, own);
             return true;
           };
-      var unused = timer.schedule(Duration.ZERO, new FutureTask<>(batch));
+      var _ = timer.schedule(Duration.ZERO, new FutureTask<>(batch));
     }
 
     @Override

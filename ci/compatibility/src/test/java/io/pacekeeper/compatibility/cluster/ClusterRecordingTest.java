@@ -496,7 +496,7 @@ class ClusterRecordingTest {
         await().atMost(TIMEOUT).until(() -> pk.run("fence", "history").contains("node3"));
         try (HaNode node3 = withACache(servers, "node3").join()) {
           assertThat(runJvm(Host.class, servers, "node2")).isZero();
-          var unused = node1.admin().restart("slow").applyAsync();
+          var _ = node1.admin().restart("slow").applyAsync();
           List<String> documents = documentsAtRest(servers);
           recorded.countDown();
           assertThat(String.join("\n", documents))

@@ -18,7 +18,7 @@ final class Caller implements AutoCloseable {
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
 
   Caller(Call call) {
-    var unused = thread.scheduleWithFixedDelay(() -> attempt(call), 0, 20, MILLISECONDS);
+    var _ = thread.scheduleWithFixedDelay(() -> attempt(call), 0, 20, MILLISECONDS);
   }
 
   private static void attempt(Call call) {

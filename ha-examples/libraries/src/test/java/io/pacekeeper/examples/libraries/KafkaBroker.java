@@ -110,7 +110,7 @@ final class KafkaBroker implements AutoCloseable {
   }
 
   void send(String topic, int record) {
-    var unused = producer.send(new ProducerRecord<>(topic, Integer.toString(record)));
+    var _ = producer.send(new ProducerRecord<>(topic, Integer.toString(record)));
   }
 
   @Override

@@ -200,7 +200,7 @@ class DataSourceKindsTest {
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.list = new CopyOnWriteArrayList<>();
     Logger store = (Logger) LoggerFactory.getLogger("io.pacekeeper.postgresql");
-    try (ConfigurableApplicationContext unused =
+    try (var _ =
         run(pool(plain -> {}), "pacekeeper.store=" + url() + "?user=" + name)) {
       log.start();
       store.addAppender(log);

@@ -149,7 +149,7 @@ class DataSourceStoreTest {
       MethodInterceptor loop =
           call -> {
             for (int tenant = 0; tenant < 3; tenant++) {
-              var unused = catchThrowable(((ProxyMethodInvocation) call).invocableClone()::proceed);
+              var _ = catchThrowable(((ProxyMethodInvocation) call).invocableClone()::proceed);
             }
             return null;
           };

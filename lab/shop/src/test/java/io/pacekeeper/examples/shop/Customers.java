@@ -35,7 +35,7 @@ final class Customers implements AutoCloseable {
   Customers(List<Instance> instances) {
     this.instances = instances;
     for (int i = 0; i < CLIENTS; i++) {
-      var unused = threads.scheduleWithFixedDelay(this::order, 0, 30, TimeUnit.MILLISECONDS);
+      var _ = threads.scheduleWithFixedDelay(this::order, 0, 30, TimeUnit.MILLISECONDS);
     }
   }
 

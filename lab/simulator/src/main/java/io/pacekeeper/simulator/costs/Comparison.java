@@ -91,7 +91,7 @@ record Comparison(List<Difference> seeds, Trades trades) {
   }
 
   private static void add(Map<String, List<Difference>> groups, String kind, Difference seed) {
-    groups.computeIfAbsent(kind, unused -> new ArrayList<>()).add(seed);
+    groups.computeIfAbsent(kind, _ -> new ArrayList<>()).add(seed);
   }
 
   private static void list(
