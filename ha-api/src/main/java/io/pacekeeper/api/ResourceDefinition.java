@@ -210,10 +210,9 @@ public record ResourceDefinition(
                 : promotion != null && promotion.demote().onFail() == OnFail.DEMOTE
                     ? "a demotion"
                     : monitors.stream()
-                            .anyMatch(
-                                monitor ->
-                                    monitor.onFail() == OnFail.DEMOTE
-                                        && monitor.role() != Role.PROMOTED)
+                            .anyMatch(monitor ->
+                                monitor.onFail() == OnFail.DEMOTE
+                                    && monitor.role() != Role.PROMOTED)
                         ? "a monitor without the role promoted"
                         : null;
     if (problem != null) {

@@ -52,17 +52,15 @@ record StatusDiagnosis(ClusterStatus status) {
         .or(() -> warning(one -> one.kind() == Kind.NO_STANDBY))
         .or(() -> warning(one -> one.kind() == Kind.FENCING || one.kind() == Kind.RESOURCE))
         .or(() -> nodes(Membership.OFFLINE).findFirst().map(this::offline))
-        .or(
-            () ->
-                status.failures().stream()
-                    .max(Comparator.comparing(FailedOperation::at))
-                    .map(this::failed))
+        .or(() ->
+            status.failures().stream()
+                .max(Comparator.comparing(FailedOperation::at))
+                .map(this::failed))
         .or(() -> warning(one -> one.kind() != Kind.ROLLOUT))
-        .orElseGet(
-            () ->
-                sentences(
-                    status.problems().get(0),
-                    "If that lasts, see pk history, and the logs of the nodes"));
+        .orElseGet(() ->
+            sentences(
+                status.problems().get(0),
+                "If that lasts, see pk history, and the logs of the nodes"));
   }
 
   /** Returns whether no instance is active, and a missing instance is not on its way. */
@@ -89,13 +87,12 @@ record StatusDiagnosis(ClusterStatus status) {
         .or(() -> warning(one -> one.kind() == Kind.STORE))
         .or(this::withoutNodes)
         .or(() -> nodes(Membership.UNCLEAN).findFirst().map(this::lost))
-        .or(
-            () ->
-                Optional.of(
-                    new Diagnosis(
-                        "No node decides yet where services run",
-                        null,
-                        "If that lasts longer than a lease, see the logs of the nodes")));
+        .or(() ->
+            Optional.of(
+                new Diagnosis(
+                    "No node decides yet where services run",
+                    null,
+                    "If that lasts longer than a lease, see the logs of the nodes")));
   }
 
   private Optional<Diagnosis> withoutNodes() {
@@ -135,13 +132,12 @@ record StatusDiagnosis(ClusterStatus status) {
     Predicate<Warning> ofNode = one -> one.kind() == Kind.FENCING && node.name().equals(one.node());
     return warning(ofNode.and(one -> !one.heldBack().isEmpty()))
         .or(() -> warning(ofNode))
-        .orElseGet(
-            () ->
-                new Diagnosis(
-                    node.name() + " has not reached the store",
-                    node.details().awaySince(),
-                    "Check its JVM and its connection to %s; its services move when its lease has ended"
-                        .formatted(status.stack())));
+        .orElseGet(() ->
+            new Diagnosis(
+                node.name() + " has not reached the store",
+                node.details().awaySince(),
+                "Check its JVM and its connection to %s; its services move when its lease has ended"
+                    .formatted(status.stack())));
   }
 
   private Diagnosis offline(NodeStatus node) {

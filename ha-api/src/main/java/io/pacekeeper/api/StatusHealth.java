@@ -78,18 +78,15 @@ record StatusHealth(Health health, List<String> problems) {
     // A service that keeps failing runs between its failures, but does not count as active yet.
     Set<String> running =
         status.resources().stream()
-            .filter(
-                one ->
-                    one.active().stream()
-                        .anyMatch(it -> it.confirmed() && it.phase() == Phase.STARTED))
+            .filter(one ->
+                one.active().stream().anyMatch(it -> it.confirmed() && it.phase() == Phase.STARTED))
             .map(one -> one.id().split(":", 2)[0])
             .collect(Collectors.toSet());
     Map<Boolean, List<InstanceCount>> onProbation =
         down.stream()
             .collect(
-                Collectors.partitioningBy(
-                    one ->
-                        one.active() == 0 && !one.promoted() && running.contains(one.resource())));
+                Collectors.partitioningBy(one ->
+                    one.active() == 0 && !one.promoted() && running.contains(one.resource())));
     addMissing(onProbation.getOrDefault(false, List.of()), "", failed);
     addMissing(onProbation.getOrDefault(true, List.of()), "yet steadily ", failed);
     addMissing(unknown, "known to be ", failed);
@@ -141,13 +138,12 @@ record StatusHealth(Health health, List<String> problems) {
         problems.add("the health of " + node.name() + " is RED");
       }
     }
-    counts.forEach(
-        (state, all) -> {
-          int more = all - NAMED;
-          if (more > 0) {
-            problems.add(more + (more == 1 ? " more node is " : " more nodes are ") + state);
-          }
-        });
+    counts.forEach((state, all) -> {
+      int more = all - NAMED;
+      if (more > 0) {
+        problems.add(more + (more == 1 ? " more node is " : " more nodes are ") + state);
+      }
+    });
   }
 
   /** Returns the resources that are inactive for another reason than a failure. */
@@ -194,12 +190,11 @@ record StatusHealth(Health health, List<String> problems) {
             .map(NodeStatus::name)
             .collect(Collectors.toSet());
     return status.resources().stream()
-        .filter(
-            resource ->
-                resource.active().stream()
-                    .filter(one -> one.confirmed() && one.phase() == Phase.UNKNOWN)
-                    .filter(one -> !resource.failcounts().containsKey(one.node()))
-                    .anyMatch(one -> !resource.managed() || maintained.contains(one.node())))
+        .filter(resource ->
+            resource.active().stream()
+                .filter(one -> one.confirmed() && one.phase() == Phase.UNKNOWN)
+                .filter(one -> !resource.failcounts().containsKey(one.node()))
+                .anyMatch(one -> !resource.managed() || maintained.contains(one.node())))
         .map(ResourceStatus::id);
   }
 

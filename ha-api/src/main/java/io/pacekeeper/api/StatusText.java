@@ -198,9 +198,8 @@ final class StatusText {
     List<String> words = new ArrayList<>();
     node.details()
         .capacity()
-        .forEach(
-            (name, amount) ->
-                words.add("%s %s of %s taken".formatted(name, amount.taken(), amount.total())));
+        .forEach((name, amount) ->
+            words.add("%s %s of %s taken".formatted(name, amount.taken(), amount.total())));
     return padded(node.name(), nameWidth) + "  " + String.join(", ", words);
   }
 
@@ -283,29 +282,27 @@ final class StatusText {
   private List<String> resources() {
     List<String> lines = new ArrayList<>();
     byResource(status.resources(), ResourceStatus::id)
-        .forEach(
-            (id, all) -> {
-              List<ResourceStatus> listed = all;
-              if (all.size() > MAX_INSTANCES) {
-                lines.add(padded(id, idWidth) + "  " + sum(all));
-                listed = all.stream().filter(one -> !isStarted(one)).toList();
-              }
-              addSome(lines, listed, this::resource, "pk resource status " + id);
-            });
+        .forEach((id, all) -> {
+          List<ResourceStatus> listed = all;
+          if (all.size() > MAX_INSTANCES) {
+            lines.add(padded(id, idWidth) + "  " + sum(all));
+            listed = all.stream().filter(one -> !isStarted(one)).toList();
+          }
+          addSome(lines, listed, this::resource, "pk resource status " + id);
+        });
     return lines;
   }
 
   private List<String> failures() {
     List<String> lines = new ArrayList<>();
     byResource(status.failures(), FailedOperation::resource)
-        .forEach(
-            (id, all) -> {
-              if (all.get(0).resource().equals(id)) {
-                all.forEach(one -> lines.add(failure(one)));
-              } else {
-                addSome(lines, all, this::failure, "pk status --json");
-              }
-            });
+        .forEach((id, all) -> {
+          if (all.get(0).resource().equals(id)) {
+            all.forEach(one -> lines.add(failure(one)));
+          } else {
+            addSome(lines, all, this::failure, "pk status --json");
+          }
+        });
     return lines;
   }
 

@@ -200,13 +200,12 @@ public final class Pk extends RootCommand {
     CommandLine parser = parser(line);
     return parser
         .setAllowSubcommandsAsOptionParameters(true) // A cluster may be called web.
-        .setExecutionStrategy(
-            parsed -> {
-              // Only the help may control the terminal, for its colours.
-              Integer helped = CommandLine.executeHelpRequest(parsed);
-              parser.setOut(new EscapingWriter(out));
-              return helped != null ? helped : PcsWait.execute(parsed);
-            })
+        .setExecutionStrategy(parsed -> {
+          // Only the help may control the terminal, for its colours.
+          Integer helped = CommandLine.executeHelpRequest(parsed);
+          parser.setOut(new EscapingWriter(out));
+          return helped != null ? helped : PcsWait.execute(parsed);
+        })
         .setOut(out)
         .setErr(err)
         .setUsageHelpWidth(HELP_WIDTH)

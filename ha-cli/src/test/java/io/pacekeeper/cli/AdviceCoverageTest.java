@@ -81,13 +81,12 @@ class AdviceCoverageTest {
   /** Leaves out the folders in which other modules are being built. */
   private static List<Path> sources() {
     Traverser<File> tree =
-        Traverser.forTree(
-            folder ->
-                folder.isDirectory()
-                    ? List.of(
-                        Objects.requireNonNull(
-                            folder.listFiles((parent, name) -> !name.matches("target|\\..*"))))
-                    : List.of());
+        Traverser.forTree(folder ->
+            folder.isDirectory()
+                ? List.of(
+                    Objects.requireNonNull(
+                        folder.listFiles((parent, name) -> !name.matches("target|\\..*"))))
+                : List.of());
     return Streams.stream(tree.breadthFirst(ROOT.toFile()))
         .filter(File::isFile)
         .map(File::toPath)

@@ -97,10 +97,9 @@ class CheckpointCommandTest {
         .isInstanceOf(CheckpointRefusedException.class);
     await()
         .atMost(ShopCluster.TIMEOUT)
-        .until(
-            () ->
-                started.size() > 1
-                    || node.status().toText().contains("HaException: checkpoints/ledger"));
+        .until(() ->
+            started.size() > 1
+                || node.status().toText().contains("HaException: checkpoints/ledger"));
     assertThat(started).hasSize(1);
     String status = pk("status").out();
     assertThat(pk("checkpoint").out()).isEqualTo("ledger (cannot be read: no JSON)\n");

@@ -107,15 +107,14 @@ class CommandsTest {
 
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(watched.toString().lines())
-                    .as("each change was shown by itself, without anybody asking")
-                    .anyMatch(line -> line.contains("\"standby\":true"))
-                    .anyMatch(line -> line.contains("{\"node\":\"node2\",\"phase\":\"started\""))
-                    .last()
-                    .asString()
-                    .contains("{\"node\":\"node1\",\"phase\":\"started\""));
+        .untilAsserted(() ->
+            assertThat(watched.toString().lines())
+                .as("each change was shown by itself, without anybody asking")
+                .anyMatch(line -> line.contains("\"standby\":true"))
+                .anyMatch(line -> line.contains("{\"node\":\"node2\",\"phase\":\"started\""))
+                .last()
+                .asString()
+                .contains("{\"node\":\"node1\",\"phase\":\"started\""));
     watcher.interrupt();
     watcher.join(TIMEOUT.toMillis());
     assertThat(watcher.isAlive()).isFalse();
@@ -169,11 +168,10 @@ class CommandsTest {
   void whatIsActiveIsExplainedWithSinceWhenAndWhy() {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(pk("resource", "explain", "ledger").out())
-                    .containsPattern(
-                        "(?m)^Active on node1 since [0-9: -]+ \\S+[:,] .*transition 1\\.\\d+"));
+        .untilAsserted(() ->
+            assertThat(pk("resource", "explain", "ledger").out())
+                .containsPattern(
+                    "(?m)^Active on node1 since [0-9: -]+ \\S+[:,] .*transition 1\\.\\d+"));
   }
 
   @Test
@@ -289,16 +287,15 @@ class CommandsTest {
   private static Thread watch(StringWriter out) {
     AtomicReference<Integer> status = new AtomicReference<>();
     Thread watcher =
-        new Thread(
-            () ->
-                status.set(
-                    Pk.run(
-                        Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()),
-                        new PrintWriter(out, true),
-                        new PrintWriter(new StringWriter()),
-                        "status",
-                        "--json",
-                        "--watch")));
+        new Thread(() ->
+            status.set(
+                Pk.run(
+                    Map.of("PACEKEEPER_ZOOKEEPER", zooKeeper.connectString()),
+                    new PrintWriter(out, true),
+                    new PrintWriter(new StringWriter()),
+                    "status",
+                    "--json",
+                    "--watch")));
     watcher.start();
     return watcher;
   }

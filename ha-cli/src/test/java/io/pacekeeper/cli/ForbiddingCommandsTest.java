@@ -119,11 +119,10 @@ class ForbiddingCommandsTest {
     }
     assertThat(calls)
         .map(CompletableFuture::join)
-        .allSatisfy(
-            call -> {
-              assertThat(call.err()).contains("the change is stored", "node2 did not confirm it");
-              assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
-            });
+        .allSatisfy(call -> {
+          assertThat(call.err()).contains("the change is stored", "node2 did not confirm it");
+          assertThat(call.status()).isEqualTo(ExitStatus.FAILED);
+        });
   }
 
   @Test

@@ -54,11 +54,10 @@ class ForgetCommandTest {
         node.remove("search");
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(PkCall.pk(environment, "status").out())
-                        .contains("Dropped Resources:\n  * search: disabled by")
-                        .contains("Health: healthy"));
+            .untilAsserted(() ->
+                assertThat(PkCall.pk(environment, "status").out())
+                    .contains("Dropped Resources:\n  * search: disabled by")
+                    .contains("Health: healthy"));
         call = PkCall.pk(environment, "resource", "forget", "search", "search");
         assertThat(call.status()).isEqualTo(ExitStatus.DONE);
         assertThat(call.out()).isEqualTo("search is forgotten\nsearch is not in the cluster\n");

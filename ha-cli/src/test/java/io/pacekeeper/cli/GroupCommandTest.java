@@ -63,13 +63,12 @@ class GroupCommandTest {
   void awaitAllRunning() {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(done("resource"))
-                    .containsPattern("cache +Started node1, Started node2")
-                    .containsPattern("disk +Started node")
-                    .containsPattern("database +Started node")
-                    .containsPattern("billing +Started node"));
+        .untilAsserted(() ->
+            assertThat(done("resource"))
+                .containsPattern("cache +Started node1, Started node2")
+                .containsPattern("disk +Started node")
+                .containsPattern("database +Started node")
+                .containsPattern("billing +Started node"));
   }
 
   private static Resource.Builder service(String id) {
@@ -218,10 +217,8 @@ class GroupCommandTest {
 
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                done("resource", "locate", "cache")
-                    .endsWith("\n  node1: address=host\\u000A:8080\n"));
+        .until(() ->
+            done("resource", "locate", "cache").endsWith("\n  node1: address=host\\u000A:8080\n"));
     cache.publish("address", "");
   }
 

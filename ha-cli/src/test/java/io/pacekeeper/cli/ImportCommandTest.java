@@ -51,19 +51,19 @@ class ImportCommandTest {
         Files.writeString(
             folder.resolve("cib.xml"),
             """
-        <cib validate-with="pacemaker-3.9"><configuration><crm_config/>
-          <nodes><node id="1" uname="host1"/><node id="2" uname="host2"/></nodes>
-          <resources><group id="web">
-            <primitive id="disk" class="ocf" provider="heartbeat" type="Dummy"/>
-            <primitive id="site" class="ocf" provider="heartbeat" type="Dummy"/>
-          </group></resources>
-          <constraints>
-            <rsc_location id="cli-prefer-web" rsc="web" node="host2" score="INFINITY"/>
-            <rsc_location id="cli-ban-web-on-host1" rsc="web" node="host1" score="-INFINITY"/>
-            <rsc_location id="lasting" rsc="web" node="host1" score="5"/>
-          </constraints>
-        </configuration><status/></cib>
-        """);
+            <cib validate-with="pacemaker-3.9"><configuration><crm_config/>
+              <nodes><node id="1" uname="host1"/><node id="2" uname="host2"/></nodes>
+              <resources><group id="web">
+                <primitive id="disk" class="ocf" provider="heartbeat" type="Dummy"/>
+                <primitive id="site" class="ocf" provider="heartbeat" type="Dummy"/>
+              </group></resources>
+              <constraints>
+                <rsc_location id="cli-prefer-web" rsc="web" node="host2" score="INFINITY"/>
+                <rsc_location id="cli-ban-web-on-host1" rsc="web" node="host1" score="-INFINITY"/>
+                <rsc_location id="lasting" rsc="web" node="host1" score="5"/>
+              </constraints>
+            </configuration><status/></cib>
+            """);
   }
 
   @AfterEach

@@ -112,10 +112,8 @@ class JobCommandTest {
       }
       await()
           .atMost(ShopCluster.TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(shop.done("job", "history", "export"))
-                      .contains("Skipped:", "Dropped by"));
+          .untilAsserted(() ->
+              assertThat(shop.done("job", "history", "export")).contains("Skipped:", "Dropped by"));
     }
   }
 

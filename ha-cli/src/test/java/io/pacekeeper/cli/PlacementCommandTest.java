@@ -102,10 +102,9 @@ class PlacementCommandTest {
     done("resource", "utilization", "a", "memory=90");
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(pk("status").out())
-                    .contains("runs nowhere, as no node has enough capacity left for it"));
+        .untilAsserted(() ->
+            assertThat(pk("status").out())
+                .contains("runs nowhere, as no node has enough capacity left for it"));
     assertThat(pk("status").out()).containsPattern("node1  memory \\d+ of 100 taken");
 
     done("resource", "utilization", "a", "memory=");

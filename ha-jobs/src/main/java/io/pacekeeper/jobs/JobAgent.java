@@ -168,11 +168,9 @@ final class JobAgent implements ResourceAgent {
       if (!ready.isDone()) {
         machine.setReady(false);
         var _ =
-            ready.thenRun(
-                () -> {
-                  var _ =
-                      timer.schedule(Duration.ZERO, () -> tell(() -> machine.setReady(true)));
-                });
+            ready.thenRun(() -> {
+              var _ = timer.schedule(Duration.ZERO, () -> tell(() -> machine.setReady(true)));
+            });
       }
     }
 
@@ -527,13 +525,12 @@ final class JobAgent implements ResourceAgent {
     }
 
     private void end(RunActivation run, Runnable result) {
-      tell(
-          () -> {
-            current = null;
-            threadOfRun = null;
-            run.revoke();
-            result.run();
-          });
+      tell(() -> {
+        current = null;
+        threadOfRun = null;
+        run.revoke();
+        result.run();
+      });
     }
   }
 }

@@ -178,16 +178,15 @@ public final class JobMethod {
       String id = texts.apply(set.value()).strip();
       return scheduled(id, timing.apply(set), run -> run(call, run))
           .map(job -> limited(job, texts.apply(set.timeout())))
-          .map(
-              job ->
-                  job.catchUp(set.catchUp())
-                      .repeatInterrupted(set.repeatInterrupted())
-                      .makesUpForEarlier(set.makesUpForEarlier())
-                      .retries(set.retries())
-                      .retryDelay(duration("retryDelay", texts.apply(set.retryDelay())))
-                      .stopTimeout(duration("stopTimeout", texts.apply(set.stopTimeout())))
-                      .mayOverlap(set.mayOverlap())
-                      .exactlyOnce(set.exactlyOnce()))
+          .map(job ->
+              job.catchUp(set.catchUp())
+                  .repeatInterrupted(set.repeatInterrupted())
+                  .makesUpForEarlier(set.makesUpForEarlier())
+                  .retries(set.retries())
+                  .retryDelay(duration("retryDelay", texts.apply(set.retryDelay())))
+                  .stopTimeout(duration("stopTimeout", texts.apply(set.stopTimeout())))
+                  .mayOverlap(set.mayOverlap())
+                  .exactlyOnce(set.exactlyOnce()))
           .map(job -> JobConstraints.apply(type, method.getDeclaringClass(), job))
           .map(changes)
           .map(Job::build)

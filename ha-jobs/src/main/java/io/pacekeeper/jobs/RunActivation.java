@@ -70,16 +70,15 @@ final class RunActivation implements JobRun, Activation {
   @Override
   public Registration onCancel(Cancellation action) {
     Objects.requireNonNull(action, "action");
-    return cancellations.add(
-        () -> {
-          try {
-            if (transaction != null) {
-              transaction.beforeOwnCancel();
-            }
-          } finally {
-            action.cancel();
-          }
-        });
+    return cancellations.add(() -> {
+      try {
+        if (transaction != null) {
+          transaction.beforeOwnCancel();
+        }
+      } finally {
+        action.cancel();
+      }
+    });
   }
 
   Registration watchStatements(Cancellation cancel, Cancellation abort) {
@@ -90,8 +89,7 @@ final class RunActivation implements JobRun, Activation {
   void revoke() {
     revoked = true;
     if (!actions.isEmpty()) {
-      var _ =
-          ActivationTimer.ofNode(job).schedule(Duration.ZERO, withLogContext(this::runActions));
+      var _ = ActivationTimer.ofNode(job).schedule(Duration.ZERO, withLogContext(this::runActions));
     }
   }
 

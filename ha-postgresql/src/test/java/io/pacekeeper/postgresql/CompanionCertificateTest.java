@@ -57,7 +57,8 @@ class CompanionCertificateTest extends OnPostgres {
         """
         openssl req -x509 -newkey rsa:2048 -nodes -days 2 -subj /CN=localhost -addext subjectAltName=IP:127.0.0.1 \
           -keyout data/server.key -out data/server.crt
-        chmod 600 data/server.key""");
+        chmod 600 data/server.key\
+        """);
     server.set("ssl", "on");
   }
 
@@ -100,10 +101,8 @@ class CompanionCertificateTest extends OnPostgres {
     HaNode other = closing(node(url, "other").join());
 
     soon()
-        .untilAsserted(
-            () ->
-                assertThat(other.status().toString())
-                    .contains("Unable to find resource database.pem"));
+        .untilAsserted(() ->
+            assertThat(other.status().toString()).contains("Unable to find resource database.pem"));
   }
 
   @Test

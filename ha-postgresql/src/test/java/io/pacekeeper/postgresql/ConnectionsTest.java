@@ -169,11 +169,10 @@ class ConnectionsTest extends OnPostgres {
 
     await()
         .atMost(WAIT.multipliedBy(2))
-        .until(
-            () -> {
-              sql(hint());
-              return Collections.disjoint(sql(all), forgotten);
-            });
+        .until(() -> {
+          sql(hint());
+          return Collections.disjoint(sql(all), forgotten);
+        });
     await().during(Duration.ofSeconds(3)).until(() -> sql(all).containsAll(sound));
   }
 

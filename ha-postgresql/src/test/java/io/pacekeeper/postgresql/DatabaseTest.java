@@ -66,10 +66,9 @@ class DatabaseTest {
   void aCompanionGetsThePropertiesOfTheUrlEvenIfTheLoginCannotBeFetched() {
     Database database =
         Database.of("jdbc:postgresql:shop?sslmode=verify-full")
-            .withDefaults(
-                () -> {
-                  throw new IllegalStateException("the secret is away");
-                });
+            .withDefaults(() -> {
+              throw new IllegalStateException("the secret is away");
+            });
 
     assertThat(CompanionMain.launch(database, "shop", "a").settings()).containsValue("verify-full");
     assertThatThrownBy(database::fetchProperties).hasMessageNotContaining("secret");

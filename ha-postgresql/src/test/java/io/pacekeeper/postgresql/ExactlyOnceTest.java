@@ -101,13 +101,12 @@ class ExactlyOnceTest extends OnPostgres {
       throws SQLException {
     HaNode node =
         join(
-            billing(
-                (run, transaction) -> {
-                  soon().until(run::isAskedToEnd);
-                  if (commits) {
-                    transaction.commit();
-                  }
-                }));
+            billing((run, transaction) -> {
+              soon().until(run::isAskedToEnd);
+              if (commits) {
+                transaction.commit();
+              }
+            }));
     soon().until(() -> calls.get() == 1);
 
     node.admin().disable("billing").applyAndWait(Duration.ofMinutes(1));
@@ -161,11 +160,10 @@ class ExactlyOnceTest extends OnPostgres {
     assertChargedBy(
         "2",
         join(
-            billing(
-                (run, transaction) ->
-                    transaction
-                        .createStatement()
-                        .execute("select pg_terminate_backend(pg_backend_pid())"))));
+            billing((run, transaction) ->
+                transaction
+                    .createStatement()
+                    .execute("select pg_terminate_backend(pg_backend_pid())"))));
   }
 
   @Test
@@ -173,12 +171,11 @@ class ExactlyOnceTest extends OnPostgres {
     TcpProxy network = closing(new TcpProxy(server.address()));
     AtomicBoolean ended = new AtomicBoolean();
     Job job =
-        billing(
-            (run, transaction) -> {
-              transaction.commit();
-              network.refuse();
-              run.activation().onRevoked(() -> ended.set(true));
-            });
+        billing((run, transaction) -> {
+          transaction.commit();
+          network.refuse();
+          run.activation().onRevoked(() -> ended.set(true));
+        });
     HaNode node = closing(node(through(network.connectString()), "a").resource(job.build()).join());
 
     soon().untilTrue(ended);
@@ -215,11 +212,10 @@ class ExactlyOnceTest extends OnPostgres {
   @Test
   void aSuccessorDoesNotRepeatARunThatHasCommittedEvenWithoutTheOption() throws SQLException {
     Job former =
-        billing(
-            (run, transaction) -> {
-              transaction.commit();
-              new CountDownLatch(1).await();
-            });
+        billing((run, transaction) -> {
+          transaction.commit();
+          new CountDownLatch(1).await();
+        });
     Job next =
         Job.fixedRate("billing", Duration.ofDays(1), run -> calls.incrementAndGet())
             .repeatInterrupted(true);
@@ -231,11 +227,10 @@ class ExactlyOnceTest extends OnPostgres {
   @Test
   void aSuccessorRepeatsARunWhoseTransactionHangs() throws SQLException {
     Job job =
-        billing(
-            (run, transaction) -> {
-              transaction.createStatement().execute("lock table charge");
-              new CountDownLatch(1).await();
-            });
+        billing((run, transaction) -> {
+          transaction.createStatement().execute("lock table charge");
+          new CountDownLatch(1).await();
+        });
 
     assertChargedBy(
         "2", takeOver(job, "select 1 from pg_stat_activity where query like 'lock%'", job));
@@ -288,24 +283,21 @@ class ExactlyOnceTest extends OnPostgres {
   void aRunWhoseNodeLosesItsSessionIsRepeated() {
     TcpProxy network = closing(new TcpProxy(server.address()));
     Job job =
-        billing(
-            (run, transaction) -> {
-              var other = attached(url);
-              network.refuse();
-              soon()
-                  .until(
-                      () -> {
-                        other.apply(List.of());
-                        return sql("select 1 from pacekeeper.session where timeout = '2s'")
-                            .isEmpty();
-                      });
-              try {
-                run.activation().checkpoints().save("offset", "1");
-                transaction.commit();
-              } finally {
-                network.heal();
-              }
-            });
+        billing((run, transaction) -> {
+          var other = attached(url);
+          network.refuse();
+          soon()
+              .until(() -> {
+                other.apply(List.of());
+                return sql("select 1 from pacekeeper.session where timeout = '2s'").isEmpty();
+              });
+          try {
+            run.activation().checkpoints().save("offset", "1");
+            transaction.commit();
+          } finally {
+            network.heal();
+          }
+        });
     HaNode node =
         closing(
             node(through(network.connectString()), "a")
@@ -443,11 +435,10 @@ class ExactlyOnceTest extends OnPostgres {
     HaNode node = join(billing(deaf).timeout(Duration.ofSeconds(2)).mayOverlap(true).retries(1));
     closing(answer::countDown);
     soon()
-        .until(
-            () ->
-                node.activation("billing")
-                    .filter(now -> now.fencingToken() > token.getNow(Long.MAX_VALUE))
-                    .isPresent());
+        .until(() ->
+            node.activation("billing")
+                .filter(now -> now.fencingToken() > token.getNow(Long.MAX_VALUE))
+                .isPresent());
 
     answer.countDown();
     soon().until(lateCommit::isDone);
@@ -498,8 +489,7 @@ class ExactlyOnceTest extends OnPostgres {
                 statement.execute("insert into charge values (1)");
                 swallowed.set(catchThrowable(() -> failing.of(run, work)));
                 for (int i = 0; i < 2; i++) {
-                  var _ =
-                      catchThrowable(() -> statement.execute("insert into charge values (2)"));
+                  var _ = catchThrowable(() -> statement.execute("insert into charge values (2)"));
                 }
                 work.commit();
               }
@@ -528,16 +518,14 @@ class ExactlyOnceTest extends OnPostgres {
         (run, work) -> {
           Statement statement = work.createStatement();
           CompletableFuture<Boolean> cancelling = new CompletableFuture<>();
-          run.onCancel(
-              () -> {
-                cancelling.complete(true);
-                soon()
-                    .until(
-                        () -> {
-                          statement.cancel();
-                          return swallowed.get() != null;
-                        });
-              });
+          run.onCancel(() -> {
+            cancelling.complete(true);
+            soon()
+                .until(() -> {
+                  statement.cancel();
+                  return swallowed.get() != null;
+                });
+          });
           cancelling.join();
           statement.execute("select pg_sleep(30)");
         };

@@ -75,11 +75,10 @@ class HangingTransactionTest extends OnPostgres {
       group(server.url(name, sibling), "b", ledgers);
       closing(network::heal);
       soon()
-          .until(
-              () ->
-                  ledgers.size() > 1
-                      || !sql("select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like 'update state%' and query_start < now() - interval '12s'")
-                          .isEmpty());
+          .until(() ->
+              ledgers.size() > 1
+                  || !sql("select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like 'update state%' and query_start < now() - interval '12s'")
+                      .isEmpty());
       assertThat(ledgers).hasSize(2);
     }
   }

@@ -99,11 +99,10 @@ class MaintenanceTest extends OnPostgres {
     node.add(service("late", late));
     soon()
         .pollInterval(Duration.ofMillis(150))
-        .until(
-            () -> {
-              feeds.get(0).checkpoints().save("offset", "it goes on saving");
-              return node.status().failures().toString().contains("maintenance such as REINDEX");
-            });
+        .until(() -> {
+          feeds.get(0).checkpoints().save("offset", "it goes on saving");
+          return node.status().failures().toString().contains("maintenance such as REINDEX");
+        });
     assertThat(feeds).singleElement().matches(Activation::isValid);
 
     work.commit();
@@ -131,10 +130,9 @@ class MaintenanceTest extends OnPostgres {
     soon().until(() -> node.isActive("billing"));
     var _ = queue("vacuum full pacekeeper.saved");
     soon()
-        .until(
-            () ->
-                !sql("select 1 from pg_locks where not granted and mode = 'RowExclusiveLock' and relation = 'pacekeeper.saved'::regclass")
-                    .isEmpty());
+        .until(() ->
+            !sql("select 1 from pg_locks where not granted and mode = 'RowExclusiveLock' and relation = 'pacekeeper.saved'::regclass")
+                .isEmpty());
 
     try (Connection other = DriverManager.getConnection(url)) {
       other.createStatement().execute("set lock_timeout = '2s'");

@@ -15,7 +15,8 @@ class ManagedServersTest extends OnPostgres {
         """
         alter function pg_catalog.%1$s() rename to hidden_%1$s;
         create function pg_catalog.%1$s() returns %2$s language plpgsql as $$
-        begin raise sqlstate '55000' using message = 'wal_level must be logical'; end $$"""
+        begin raise sqlstate '55000' using message = 'wal_level must be logical'; end $$\
+        """
             .formatted(function, type));
   }
 

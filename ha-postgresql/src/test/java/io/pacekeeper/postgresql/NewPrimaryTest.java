@@ -94,10 +94,9 @@ class NewPrimaryTest extends OnPostgres {
   void norDoesASwitchoverOfAMinuteOnThePromisesOfPeers() throws Exception {
     Shop shop = shop(usual -> usual.peerPort(0).peerAddress("127.0.0.1"));
     soon()
-        .until(
-            () ->
-                shop.nodes.stream()
-                    .noneMatch(node -> node.localStatus().peers().witnesses().isEmpty()));
+        .until(() ->
+            shop.nodes.stream()
+                .noneMatch(node -> node.localStatus().peers().witnesses().isEmpty()));
     awaitCommits(20);
 
     server.stop();
@@ -114,11 +113,10 @@ class NewPrimaryTest extends OnPostgres {
   void aReplicaThatLacksWhatANodeHasSeenIsARestore() throws Exception {
     Shop shop = shop(usual -> usual);
 
-    lag(
-        () -> {
-          shop.activations.get(0).checkpoints().save("offset", "1");
-          return null;
-        });
+    lag(() -> {
+      shop.activations.get(0).checkpoints().save("offset", "1");
+      return null;
+    });
 
     shop.countsItAsARestore();
     assertThat(
@@ -160,9 +158,8 @@ class NewPrimaryTest extends OnPostgres {
             .<HaNode>map(one -> closing(one.resource(service("ledger", activations)).join()))
             .toList();
     soon()
-        .until(
-            () ->
-                nodes.stream().allMatch(one -> one.localStatus().peers().witnesses().size() == 2));
+        .until(() ->
+            nodes.stream().allMatch(one -> one.localStatus().peers().witnesses().size() == 2));
     awaitCommits(20);
 
     switchOver();
@@ -170,11 +167,10 @@ class NewPrimaryTest extends OnPostgres {
     try (PostgresCluster tool = PostgresCluster.connect(both, "shop")) {
       soon()
           .during(LEASE)
-          .untilAsserted(
-              () ->
-                  assertThat(tool.status().nodes())
-                      .extracting(ClusterStatus.NodeStatus::membership)
-                      .containsExactly(Membership.PENDING, Membership.PENDING, Membership.UNCLEAN));
+          .untilAsserted(() ->
+              assertThat(tool.status().nodes())
+                  .extracting(ClusterStatus.NodeStatus::membership)
+                  .containsExactly(Membership.PENDING, Membership.PENDING, Membership.UNCLEAN));
       assertThat(tool.status().toText())
           .contains("has not heard from c")
           .doesNotContain("is lost", "pk fence confirm");
@@ -193,11 +189,10 @@ class NewPrimaryTest extends OnPostgres {
 
     soon()
         .pollInterval(LEASE.dividedBy(2))
-        .until(
-            () -> {
-              network.cut();
-              return isSettled();
-            });
+        .until(() -> {
+          network.cut();
+          return isSettled();
+        });
   }
 
   private boolean isSettled() throws SQLException {
@@ -233,11 +228,10 @@ class NewPrimaryTest extends OnPostgres {
                 .resource(service("ledger", activations))
                 .join());
     Activation ledger = nth(0, activations);
-    lag(
-        () -> {
-          ledger.checkpoints().save("offset", "1");
-          return null;
-        });
+    lag(() -> {
+      ledger.checkpoints().save("offset", "1");
+      return null;
+    });
     StoreSession tool = attached(both);
     for (int i = 0; i < 100; i++) {
       tool.apply(List.of());
@@ -246,10 +240,9 @@ class NewPrimaryTest extends OnPostgres {
     late.heal();
 
     soon()
-        .until(
-            () ->
-                PostgresServer.query(both, "select 1 from pacekeeper.saved where token <> 0")
-                    .isEmpty());
+        .until(() ->
+            PostgresServer.query(both, "select 1 from pacekeeper.saved where token <> 0")
+                .isEmpty());
     node.close();
   }
 

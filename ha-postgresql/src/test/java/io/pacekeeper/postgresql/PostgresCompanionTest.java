@@ -56,10 +56,9 @@ class PostgresCompanionTest extends OnPostgres {
     HaNode survivor =
         closing(node(url, "survivor").resource(service("ledger", activations)).join());
     soon()
-        .until(
-            () ->
-                !sql("select 1 from pacekeeper.document where kind = 'plan' and name = 'victim' and modified > all (select modified from pacekeeper.document where kind not in ('plan', 'lease', 'history'))")
-                    .isEmpty());
+        .until(() ->
+            !sql("select 1 from pacekeeper.document where kind = 'plan' and name = 'victim' and modified > all (select modified from pacekeeper.document where kind not in ('plan', 'lease', 'history'))")
+                .isEmpty());
     soon().ignoreExceptions().until(() -> log(logs).contains("ready to write"));
     String command =
         Files.readString(

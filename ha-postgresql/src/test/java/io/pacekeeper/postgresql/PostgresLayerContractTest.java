@@ -91,11 +91,10 @@ class PostgresLayerContractTest extends ClusterLayerContract {
   @Override
   protected void expireSession(ClusterLayer layer) {
     ((PostgresLayer) layer)
-        .ask(
-            session -> {
-              session.end();
-              return true;
-            })
+        .ask(session -> {
+          session.end();
+          return true;
+        })
         .join();
     use(layer);
   }
@@ -134,7 +133,8 @@ class PostgresLayerContractTest extends ClusterLayerContract {
         set transaction isolation level read committed;
         with head as (update pacekeeper.head set number = number + 1 where cluster = '%s' returning number)
         update pacekeeper.document set version = version + 1, modified = number, body = convert_to(%s, 'UTF8')
-        from head %s"""
+        from head %s\
+        """
             .formatted(cluster, Sql.literal(json), where(key)));
     return json;
   }
@@ -164,8 +164,7 @@ class PostgresLayerContractTest extends ClusterLayerContract {
     return () ->
         await()
             .ignoreExceptions()
-            .untilAsserted(
-                () ->
-                    server.run("pg_restore", database, "--clean", "--single-transaction", "dump"));
+            .untilAsserted(() ->
+                server.run("pg_restore", database, "--clean", "--single-transaction", "dump"));
   }
 }

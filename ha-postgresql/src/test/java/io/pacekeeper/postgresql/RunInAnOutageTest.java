@@ -60,13 +60,12 @@ class RunInAnOutageTest extends OnPostgres {
 
     soon()
         .ignoreExceptions()
-        .until(
-            () ->
-                JobStatus.of(node.admin().checkpoints("report").get(0).values())
-                        .orElseThrow()
-                        .last()
-                        .result()
-                    == JobStatus.Result.SUCCEEDED);
+        .until(() ->
+            JobStatus.of(node.admin().checkpoints("report").get(0).values())
+                    .orElseThrow()
+                    .last()
+                    .result()
+                == JobStatus.Result.SUCCEEDED);
     assertThat(calls).hasValue(1);
   }
 }

@@ -118,11 +118,10 @@ class ServersTest extends OnPostgres {
   }
 
   private void shutDownButServeOpenConnections() throws Exception {
-    closing(
-        () -> {
-          server.stop();
-          server.start();
-        });
+    closing(() -> {
+      server.stop();
+      server.start();
+    });
     closing(transaction(url));
     server.run("pg_ctl", "stop", "--pgdata=data", "--mode=smart", "--no-wait");
   }

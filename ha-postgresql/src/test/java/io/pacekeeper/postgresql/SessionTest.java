@@ -166,10 +166,9 @@ class SessionTest extends OnPostgres {
     BlockingQueue<Input.FromLayer> heard =
         watch(Duration.ofHours(1), StoreThreads.DAEMONS, input -> {});
     soon()
-        .until(
-            () ->
-                !sql("select 1 from pg_stat_activity where query like '%listen pacekeeper%' and state_change < now() - interval '0.5s'")
-                    .isEmpty());
+        .until(() ->
+            !sql("select 1 from pg_stat_activity where query like '%listen pacekeeper%' and state_change < now() - interval '0.5s'")
+                .isEmpty());
 
     closing(PostgresClient.connect(Database.of(url), "shop", false, WAIT))
         .write(Transaction.of(new Transaction.Create(KEY, NodeDocument.EMPTY)));

@@ -114,21 +114,20 @@ public abstract class AbstractNode<M extends AbstractMembership> implements HaNo
 
   /** Returns the current membership, and begins one if there is none. */
   protected final M started() {
-    return exclusively(
-        () -> {
-          requireOpen();
-          M current = membership;
-          if (current == null) {
-            current = newMembership(List.copyOf(resources.all()));
-            membership = current;
-            resources.turnedOff().forEach(current::add);
-            attributes.forEach(current::setAttribute);
-            current.begin();
-          } else if (current.isLeaving()) {
-            throw new StillLeavingException(name);
-          }
-          return current;
-        });
+    return exclusively(() -> {
+      requireOpen();
+      M current = membership;
+      if (current == null) {
+        current = newMembership(List.copyOf(resources.all()));
+        membership = current;
+        resources.turnedOff().forEach(current::add);
+        attributes.forEach(current::setAttribute);
+        current.begin();
+      } else if (current.isLeaving()) {
+        throw new StillLeavingException(name);
+      }
+      return current;
+    });
   }
 
   @Override
@@ -138,31 +137,29 @@ public abstract class AbstractNode<M extends AbstractMembership> implements HaNo
 
   final void add(Resource resource, List<Resource> itsJobs) {
     List<Resource> added = Stream.concat(Stream.of(resource), itsJobs.stream()).toList();
-    change(
-        () -> {
-          requireOpen();
-          if (membership != null) {
-            membership.admit(resource);
-          }
-          resources.addAll(added);
-          if (membership != null) {
-            added.forEach(membership::add);
-          }
-        });
+    change(() -> {
+      requireOpen();
+      if (membership != null) {
+        membership.admit(resource);
+      }
+      resources.addAll(added);
+      if (membership != null) {
+        added.forEach(membership::add);
+      }
+    });
     observers.resourcesChanged(added.stream().map(Resource::id).toList(), this::definition);
   }
 
   @Override
   public void remove(String resource) {
     List<String> removed =
-        exclusively(
-            () -> {
-              List<String> ids = resources.remove(resource);
-              if (membership != null) {
-                ids.forEach(membership::remove);
-              }
-              return ids;
-            });
+        exclusively(() -> {
+          List<String> ids = resources.remove(resource);
+          if (membership != null) {
+            ids.forEach(membership::remove);
+          }
+          return ids;
+        });
     observers.resourcesChanged(removed, this::definition);
   }
 
@@ -178,22 +175,21 @@ public abstract class AbstractNode<M extends AbstractMembership> implements HaNo
   @Override
   public void attribute(String key, String value) {
     AttributeCheck.require(key, value);
-    change(
-        () -> {
-          requireOpen();
-          if (value.isEmpty()) {
-            attributes.remove(key);
-          } else if (attributes.size() >= MAX_ATTRIBUTES && !attributes.containsKey(key)) {
-            throw new IllegalArgumentException(
-                "at most %s attributes can be set while a node runs: remove one before setting %s"
-                    .formatted(MAX_ATTRIBUTES, key));
-          } else {
-            attributes.put(key, value);
-          }
-          if (membership != null) {
-            membership.setAttribute(key, value.isEmpty() ? null : value);
-          }
-        });
+    change(() -> {
+      requireOpen();
+      if (value.isEmpty()) {
+        attributes.remove(key);
+      } else if (attributes.size() >= MAX_ATTRIBUTES && !attributes.containsKey(key)) {
+        throw new IllegalArgumentException(
+            "at most %s attributes can be set while a node runs: remove one before setting %s"
+                .formatted(MAX_ATTRIBUTES, key));
+      } else {
+        attributes.put(key, value);
+      }
+      if (membership != null) {
+        membership.setAttribute(key, value.isEmpty() ? null : value);
+      }
+    });
   }
 
   @Override
@@ -317,10 +313,9 @@ public abstract class AbstractNode<M extends AbstractMembership> implements HaNo
   }
 
   private void change(Runnable change) {
-    exclusively(
-        () -> {
-          change.run();
-          return true;
-        });
+    exclusively(() -> {
+      change.run();
+      return true;
+    });
   }
 }

@@ -185,12 +185,11 @@ public record LocalView(NodeKnowledge knowledge, LongSupplier remaining, LongSup
     if (report != null) {
       report
           .resources()
-          .forEach(
-              (name, state) ->
-                  result.merge(
-                      InstanceName.resource(name),
-                      Reported.NOTHING.and(state),
-                      (one, other) -> one.and(state)));
+          .forEach((name, state) ->
+              result.merge(
+                  InstanceName.resource(name),
+                  Reported.NOTHING.and(state),
+                  (one, other) -> one.and(state)));
     }
     return result;
   }

@@ -168,10 +168,9 @@ public final class ServiceLocator {
         ? Optional.empty()
         : active
             .find(InstanceName.of(id, shard))
-            .map(
-                own ->
-                    new ShardOwner(
-                        shard, node, ServiceDirectory.address(self), own.fencingToken(), true));
+            .map(own ->
+                new ShardOwner(
+                    shard, node, ServiceDirectory.address(self), own.fencingToken(), true));
   }
 
   /** Returns null for a name without shards. That is not kept, as callers may try any number. */

@@ -59,8 +59,7 @@ final class UnplacedWarnings {
                 : count.cause() + ": " + count.remedy());
       }
     }
-    texts.forEach(
-        text ->
-            events.accept(new ClusterEvent.Warned(request.node(), text, Warning.Kind.RESOURCE)));
+    texts.forEach(text ->
+        events.accept(new ClusterEvent.Warned(request.node(), text, Warning.Kind.RESOURCE)));
   }
 }

@@ -37,14 +37,13 @@ final class FakeStore implements AutoCloseable {
   /** Has the store answer nothing until this is counted down. */
   CountDownLatch hang() {
     CountDownLatch end = new CountDownLatch(1);
-    thread.execute(
-        () -> {
-          try {
-            end.await();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    thread.execute(() -> {
+      try {
+        end.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
     return end;
   }
 
@@ -66,13 +65,12 @@ final class FakeStore implements AutoCloseable {
 
     @Override
     public void start(Consumer<? super Input.FromLayer> given) {
-      thread.execute(
-          () -> {
-            mailbox = given;
-            session = ++sessions;
-            layers.add(this);
-            given.accept(new Input.Connected(session));
-          });
+      thread.execute(() -> {
+        mailbox = given;
+        session = ++sessions;
+        layers.add(this);
+        given.accept(new Input.Connected(session));
+      });
     }
 
     @Override
@@ -92,12 +90,11 @@ final class FakeStore implements AutoCloseable {
     private void leave() {
       layers.remove(this);
       List<DocumentKey> gone = new ArrayList<>();
-      documents.forEach(
-          (key, stored) -> {
-            if (stored.owner() == session && session != 0) {
-              gone.add(key);
-            }
-          });
+      documents.forEach((key, stored) -> {
+        if (stored.owner() == session && session != 0) {
+          gone.add(key);
+        }
+      });
       gone.forEach(documents::remove);
       gone.forEach(FakeStore.this::tellRemoved);
     }

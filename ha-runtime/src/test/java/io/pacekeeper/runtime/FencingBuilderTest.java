@@ -34,15 +34,14 @@ class FencingBuilderTest {
       assertThat(node.name()).isEqualTo("node1");
       await()
           .ignoreExceptions()
-          .untilAsserted(
-              () -> {
-                ConfigDocument config = store.get(DocumentKey.CONFIG).as(ConfigDocument.class);
-                assertThat(config).isNotNull();
-                assertThat(config.applications().get("default").fencing().devices())
-                    .containsExactly(java.util.Map.entry("ipmi", IPMI));
-                assertThat(config.applications().get("default").fencing().topologies())
-                    .isEqualTo(List.of(topology));
-              });
+          .untilAsserted(() -> {
+            ConfigDocument config = store.get(DocumentKey.CONFIG).as(ConfigDocument.class);
+            assertThat(config).isNotNull();
+            assertThat(config.applications().get("default").fencing().devices())
+                .containsExactly(java.util.Map.entry("ipmi", IPMI));
+            assertThat(config.applications().get("default").fencing().topologies())
+                .isEqualTo(List.of(topology));
+          });
     }
   }
 

@@ -104,13 +104,12 @@ class FullHeapTest {
       CountDownLatch ready = new CountDownLatch(1);
       AtomicBoolean first = new AtomicBoolean(true);
       EventDispatcher events = new EventDispatcher(new LogContext("shop", "node1"), () -> {});
-      events.add(
-          event -> {
-            if (first.getAndSet(false)) {
-              fill(ready);
-            }
-            delivered.countDown();
-          });
+      events.add(event -> {
+        if (first.getAndSet(false)) {
+          fill(ready);
+        }
+        delivered.countDown();
+      });
       events.accept(new ClusterEvent.JoinDelayed("node1", "first"));
       events.accept(new ClusterEvent.JoinDelayed("node1", "second"));
       events.start();

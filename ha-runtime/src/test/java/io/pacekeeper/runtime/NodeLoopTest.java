@@ -43,11 +43,10 @@ class NodeLoopTest {
       layer.start(loop::post);
 
       await()
-          .until(
-              () -> {
-                while (loop.runOne()) {}
-                return done.contains("START");
-              });
+          .until(() -> {
+            while (loop.runOne()) {}
+            return done.contains("START");
+          });
     }
     assertThat(woken.getCount()).isZero();
     assertThat(done.indexOf("armed")).isNotNegative().isLessThan(done.indexOf("START"));

@@ -38,14 +38,12 @@ class OwnerLookupTest {
   private void tell(int shards, boolean followed) {
     Map<String, ReportDocument> reports = new TreeMap<>();
     Map<String, MemberDocument> members = new HashMap<>();
-    states.forEach(
-        (node, own) -> {
-          reports.put(node, new ReportDocument(node, OrderNumber.NONE, false, new TreeMap<>(own)));
-          members.put(
-              node,
-              new MemberDocument(
-                  node, node, 1, "0", Instant.EPOCH, new TreeSet<>(), new TreeMap<>()));
-        });
+    states.forEach((node, own) -> {
+      reports.put(node, new ReportDocument(node, OrderNumber.NONE, false, new TreeMap<>(own)));
+      members.put(
+          node,
+          new MemberDocument(node, node, 1, "0", Instant.EPOCH, new TreeSet<>(), new TreeMap<>()));
+    });
     long until = System.nanoTime() + Duration.ofHours(1).toNanos();
     Map<String, ResourceKind> kinds =
         Map.of("tenants", new ResourceKind(true, false, shards, false));
@@ -61,13 +59,12 @@ class OwnerLookupTest {
     tell(10_000, true);
     List<String> keys = IntStream.range(0, 50_000).mapToObj(i -> "Zürich-" + i).toList();
     assertThat(keys)
-        .allMatch(
-            key ->
-                locator
-                    .ownerOf("tenants", key)
-                    .orElseThrow()
-                    .node()
-                    .equals("node" + ShardOwner.shardOf(key, 10_000) % 50));
+        .allMatch(key ->
+            locator
+                .ownerOf("tenants", key)
+                .orElseThrow()
+                .node()
+                .equals("node" + ShardOwner.shardOf(key, 10_000) % 50));
 
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();

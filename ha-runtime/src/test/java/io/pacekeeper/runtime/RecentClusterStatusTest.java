@@ -56,13 +56,12 @@ class RecentClusterStatusTest {
   private void awaitStatusOf(long second, LocalView view) {
     await()
         .pollDelay(Duration.ZERO)
-        .untilAsserted(
-            () ->
-                assertThat(
-                        recent
-                            .get(view, "ZooKeeper", any -> LeaseTimes.NONE)
-                            .map(ClusterStatus::lastUpdated))
-                    .contains(Instant.ofEpochSecond(second)));
+        .untilAsserted(() ->
+            assertThat(
+                    recent
+                        .get(view, "ZooKeeper", any -> LeaseTimes.NONE)
+                        .map(ClusterStatus::lastUpdated))
+                .contains(Instant.ofEpochSecond(second)));
   }
 
   @Test
@@ -86,10 +85,8 @@ class RecentClusterStatusTest {
         };
     await()
         .pollDelay(Duration.ZERO)
-        .until(
-            () ->
-                recent.get(view, "ZooKeeper", any -> LeaseTimes.NONE).isEmpty()
-                    && reads.get() == 1);
+        .until(() ->
+            recent.get(view, "ZooKeeper", any -> LeaseTimes.NONE).isEmpty() && reads.get() == 1);
 
     whileReading = () -> {};
     seconds = 10;

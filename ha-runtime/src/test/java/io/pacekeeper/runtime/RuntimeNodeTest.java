@@ -117,9 +117,8 @@ class RuntimeNodeTest {
 
       new Thread(node::close).start();
       await()
-          .untilAsserted(
-              () ->
-                  assertThatThrownBy(node::start).isExactlyInstanceOf(IllegalStateException.class));
+          .untilAsserted(() ->
+              assertThatThrownBy(node::start).isExactlyInstanceOf(IllegalStateException.class));
       assertThat(node.whenClosed().toCompletableFuture()).isNotDone();
     } finally {
       mayStop.countDown();
@@ -206,11 +205,10 @@ class RuntimeNodeTest {
     // On a busy machine the start uses a further thread, which ends after 30 s without work.
     await()
         .atMost(Duration.ofSeconds(45))
-        .untilAsserted(
-            () ->
-                assertThat(threads())
-                    .contains("ha-nodes-controller", "ha-nodes-guard", "ha-nodes-events")
-                    .hasSizeLessThanOrEqualTo(5));
+        .untilAsserted(() ->
+            assertThat(threads())
+                .contains("ha-nodes-controller", "ha-nodes-guard", "ha-nodes-events")
+                .hasSizeLessThanOrEqualTo(5));
   }
 
   @Test
@@ -278,12 +276,11 @@ class RuntimeNodeTest {
     List<HaNode> told = new CopyOnWriteArrayList<>();
     HaNode node =
         builder("node1")
-            .listener(
-                event -> {
-                  if (event instanceof ClusterEvent.Joined) {
-                    told.forEach(HaNode::close);
-                  }
-                })
+            .listener(event -> {
+              if (event instanceof ClusterEvent.Joined) {
+                told.forEach(HaNode::close);
+              }
+            })
             .build();
     nodes.add(node);
     told.add(node);
@@ -327,13 +324,12 @@ class RuntimeNodeTest {
     // It has to see the lease renewed before it can say so.
     await()
         .atMost(Duration.ofSeconds(50))
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(() -> builder("node1").joinTimeout(Duration.ofSeconds(2)).join())
-                    .isInstanceOf(JoinException.class)
-                    .hasMessageContainingAll(
-                        "its name is used by another running JVM", "pacekeeper.node")
-                    .hasMessageContaining("pid " + ProcessHandle.current().pid()));
+        .untilAsserted(() ->
+            assertThatThrownBy(() -> builder("node1").joinTimeout(Duration.ofSeconds(2)).join())
+                .isInstanceOf(JoinException.class)
+                .hasMessageContainingAll(
+                    "its name is used by another running JVM", "pacekeeper.node")
+                .hasMessageContaining("pid " + ProcessHandle.current().pid()));
   }
 
   private void storeLeaseOfCrashed(String node, ConfigDocument config) throws Exception {

@@ -238,15 +238,14 @@ class SchedulerInputFilesTest {
 
   @Test
   void aStoreWithoutAFormatForThemSaysSo() {
-    assertThatThrownBy(
-            () ->
-                FakeNodeBuilder.on(
-                        () -> {
-                          throw new IllegalStateException("no node is started");
-                        })
-                    .node("node1")
-                    .schedulerInputs(folder())
-                    .build())
+    assertThatThrownBy(() ->
+            FakeNodeBuilder.on(
+                    () -> {
+                      throw new IllegalStateException("no node is started");
+                    })
+                .node("node1")
+                .schedulerInputs(folder())
+                .build())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("schedulerInputs is not supported by this kind of store");
     assertThatThrownBy(() -> FakeNodeBuilder.on(() -> null).schedulerInputSeriesMax(0))

@@ -161,12 +161,11 @@ class ShutdownTest {
               .node("node1")
               .warmup(false)
               .shutdownHook(true)
-              .listener(
-                  event -> {
-                    if (event instanceof ClusterEvent.Halting) {
-                      halting.countDown();
-                    }
-                  })
+              .listener(event -> {
+                if (event instanceof ClusterEvent.Halting) {
+                  halting.countDown();
+                }
+              })
               .resource(Resource.whileOpen("books", activation -> books).build())
               .resource(Resource.whileOpen("index", index).build())
               .join();
@@ -249,14 +248,13 @@ class ShutdownTest {
 
     private static void waitInNativeCode() {
       Thread waiting =
-          new Thread(
-              () -> {
-                try (Selector selector = Selector.open()) {
-                  selector.select();
-                } catch (IOException e) {
-                  throw new UncheckedIOException(e);
-                }
-              });
+          new Thread(() -> {
+            try (Selector selector = Selector.open()) {
+              selector.select();
+            } catch (IOException e) {
+              throw new UncheckedIOException(e);
+            }
+          });
       waiting.setDaemon(true);
       waiting.start();
     }

@@ -36,13 +36,12 @@ public final class ThreadShortage implements AutoCloseable {
 
   private boolean isCalledByCreator() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .map(frame -> frame.getClassName().split("\\$", -1)[0])
-                    .filter(name -> name.startsWith("io.pacekeeper."))
-                    .filter(name -> !name.equals(ThreadShortage.class.getName()))
-                    .findFirst())
+        .walk(frames ->
+            frames
+                .map(frame -> frame.getClassName().split("\\$", -1)[0])
+                .filter(name -> name.startsWith("io.pacekeeper."))
+                .filter(name -> !name.equals(ThreadShortage.class.getName()))
+                .findFirst())
         .filter(creator::equals)
         .isPresent();
   }

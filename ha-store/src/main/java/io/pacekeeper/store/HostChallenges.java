@@ -86,12 +86,11 @@ public final class HostChallenges {
     if (!waiting.isEmpty()) {
       collectAnswers(waiting, results);
     }
-    waiting.forEach(
-        (node, asked) -> {
-          withdraw(node, asked.request());
-          results.accept(
-              new Verdict(node, false, "did not answer within " + Durations.format(timeout)));
-        });
+    waiting.forEach((node, asked) -> {
+      withdraw(node, asked.request());
+      results.accept(
+          new Verdict(node, false, "did not answer within " + Durations.format(timeout)));
+    });
   }
 
   /** Returns the ID of a node's JVM: null if there is no JVM, empty if it publishes no ID. */

@@ -104,18 +104,17 @@ final class LeaseRenewals {
   /** Returns the nodes whose lease has been silent for so long that it is to be read. */
   List<String> fallenSilent(long nowNanos) {
     List<String> silent = new ArrayList<>();
-    renewals.forEach(
-        (node, beat) -> {
-          int due =
-              (int)
-                  LongStream.of(beat.lookAges())
-                      .filter(age -> nowNanos - beat.writtenNanos - age >= 0)
-                      .count();
-          if (beat.lease.state() == State.HELD && due > beat.looks) {
-            beat.looks = due;
-            silent.add(node);
-          }
-        });
+    renewals.forEach((node, beat) -> {
+      int due =
+          (int)
+              LongStream.of(beat.lookAges())
+                  .filter(age -> nowNanos - beat.writtenNanos - age >= 0)
+                  .count();
+      if (beat.lease.state() == State.HELD && due > beat.looks) {
+        beat.looks = due;
+        silent.add(node);
+      }
+    });
     return silent;
   }
 
@@ -126,14 +125,13 @@ final class LeaseRenewals {
       origin = now.minusNanos(nowNanos);
       times
           .written()
-          .forEach(
-              (node, written) -> {
-                Beat beat = renewals.get(node);
-                if (beat != null) {
-                  beat.writtenNanos = nowNanos - Duration.between(written, now).toNanos();
-                  beat.dated = true;
-                }
-              });
+          .forEach((node, written) -> {
+            Beat beat = renewals.get(node);
+            if (beat != null) {
+              beat.writtenNanos = nowNanos - Duration.between(written, now).toNanos();
+              beat.dated = true;
+            }
+          });
     }
   }
 

@@ -31,13 +31,12 @@ public final class TermFloor {
   public static void startAbove(long term, HaNode node, NodeBuilder<?> builder) {
     new LayerConnections(
             NodeSetup.of(builder).layers(), TIMEOUT, Waiting.inRealTime(Clock.system()::now))
-        .use(
-            store -> {
-              raise(store, node.name(), term);
-              // While this connection keeps the server of a standalone node running.
-              node.start();
-              return node;
-            });
+        .use(store -> {
+          raise(store, node.name(), term);
+          // While this connection keeps the server of a standalone node running.
+          node.start();
+          return node;
+        });
   }
 
   /** An election goes above the node's own record, even in a cluster that has never had a DC. */

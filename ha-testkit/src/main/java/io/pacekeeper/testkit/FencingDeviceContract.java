@@ -102,15 +102,14 @@ public abstract class FencingDeviceContract {
   private static FencingResult interrupted(FencingDevice device, FencingTarget target) {
     Thread caller = Thread.currentThread();
     Thread alarm =
-        new Thread(
-            () -> {
-              try {
-                caller.join(target.timeout().toMillis());
-              } catch (InterruptedException e) {
-                return; // It has returned in time.
-              }
-              caller.interrupt();
-            });
+        new Thread(() -> {
+          try {
+            caller.join(target.timeout().toMillis());
+          } catch (InterruptedException e) {
+            return; // It has returned in time.
+          }
+          caller.interrupt();
+        });
     alarm.start();
     try {
       return device.off(target);

@@ -65,20 +65,18 @@ public final class ScriptedFencingDevice implements FencingDevice {
 
   /** Sets how the next calls behave, in order. Monitors do not count as calls. */
   public ScriptedFencingDevice next(Course... courses) {
-    return locked(
-        () -> {
-          script.addAll(Arrays.asList(courses));
-          return this;
-        });
+    return locked(() -> {
+      script.addAll(Arrays.asList(courses));
+      return this;
+    });
   }
 
   /** Sets how all other calls behave, and all monitors. */
   public ScriptedFencingDevice always(Course course) {
-    return locked(
-        () -> {
-          otherwise = course;
-          return this;
-        });
+    return locked(() -> {
+      otherwise = course;
+      return this;
+    });
   }
 
   /**
@@ -86,21 +84,19 @@ public final class ScriptedFencingDevice implements FencingDevice {
    * call.
    */
   public ScriptedFencingDevice whenSwitchedOff(Consumer<? super String> action) {
-    return locked(
-        () -> {
-          switchedOff = action;
-          return this;
-        });
+    return locked(() -> {
+      switchedOff = action;
+      return this;
+    });
   }
 
   /** Ends all calls that hang now. */
   public void release() {
-    locked(
-        () -> {
-          releases++;
-          released.signalAll();
-          return this;
-        });
+    locked(() -> {
+      releases++;
+      released.signalAll();
+      return this;
+    });
   }
 
   /** Returns the calls so far, each as {@code action node port}. */
@@ -143,12 +139,11 @@ public final class ScriptedFencingDevice implements FencingDevice {
 
   private FencingResult perform(FencingAction action, FencingTarget target) {
     Course course =
-        locked(
-            () -> {
-              calls.add(action + " " + target.node() + " " + target.port());
-              Course planned = script.poll();
-              return planned == null ? otherwise : planned;
-            });
+        locked(() -> {
+          calls.add(action + " " + target.node() + " " + target.port());
+          Course planned = script.poll();
+          return planned == null ? otherwise : planned;
+        });
     return result(course, () -> switchPower(action, target.node()));
   }
 
@@ -168,15 +163,14 @@ public final class ScriptedFencingDevice implements FencingDevice {
 
   private void switchPower(FencingAction action, String node) {
     Consumer<? super String> told =
-        locked(
-            () -> {
-              if (action == FencingAction.OFF) {
-                off.add(node);
-              } else {
-                off.remove(node);
-              }
-              return switchedOff;
-            });
+        locked(() -> {
+          if (action == FencingAction.OFF) {
+            off.add(node);
+          } else {
+            off.remove(node);
+          }
+          return switchedOff;
+        });
     if (action != FencingAction.ON) {
       told.accept(node);
     }

@@ -69,11 +69,10 @@ final class AccessListUpdater {
    * create open znodes.
    */
   void takeRoot() {
-    run(
-        zooKeeper -> {
-          zooKeeper.setACL(paths.root(), Ids.CREATOR_ALL_ACL, -1);
-          zooKeeper.setData(paths.root(), new byte[0], -1);
-        });
+    run(zooKeeper -> {
+      zooKeeper.setACL(paths.root(), Ids.CREATOR_ALL_ACL, -1);
+      zooKeeper.setData(paths.root(), new byte[0], -1);
+    });
   }
 
   /**
@@ -83,42 +82,40 @@ final class AccessListUpdater {
   void requireUnderstood(Identity who) {
     List<ACL> list = new ArrayList<>(Ids.CREATOR_ALL_ACL);
     list.add(new ACL(Perms.READ, who.toId()));
-    run(
-        zooKeeper -> {
-          try {
-            zooKeeper.delete(
-                zooKeeper.create(
-                    paths.root() + TRIAL, new byte[0], list, CreateMode.EPHEMERAL_SEQUENTIAL),
-                -1);
-          } catch (KeeperException.InvalidACLException e) {
-            throw new HaException(
-                "the ZooKeeper servers do not support "
-                    + who.scheme()
-                    + ", so "
-                    + who.name()
-                    + " cannot get a role: configure an authProvider for it on the servers",
-                e);
-          }
-        });
+    run(zooKeeper -> {
+      try {
+        zooKeeper.delete(
+            zooKeeper.create(
+                paths.root() + TRIAL, new byte[0], list, CreateMode.EPHEMERAL_SEQUENTIAL),
+            -1);
+      } catch (KeeperException.InvalidACLException e) {
+        throw new HaException(
+            "the ZooKeeper servers do not support "
+                + who.scheme()
+                + ", so "
+                + who.name()
+                + " cannot get a role: configure an authProvider for it on the servers",
+            e);
+      }
+    });
   }
 
   private void visit(AccessLists lists, Visit visit) {
-    run(
-        zooKeeper -> {
-          Map<String, List<ACL>> present =
-              SubtreeAccess.read(zooKeeper, paths.root(), options.sessionTimeout());
-          for (Map.Entry<String, List<ACL>> one : present.entrySet()) {
-            String path = one.getKey();
-            List<ACL> wanted = lists.of(paths, path);
-            if (wanted != null && !ClusterAccess.areSame(one.getValue(), wanted)) {
-              try {
-                visit.differs(zooKeeper, path, wanted);
-              } catch (KeeperException.NoNodeException gone) {
-                log.debug("{} was deleted meanwhile", path);
-              }
-            }
+    run(zooKeeper -> {
+      Map<String, List<ACL>> present =
+          SubtreeAccess.read(zooKeeper, paths.root(), options.sessionTimeout());
+      for (Map.Entry<String, List<ACL>> one : present.entrySet()) {
+        String path = one.getKey();
+        List<ACL> wanted = lists.of(paths, path);
+        if (wanted != null && !ClusterAccess.areSame(one.getValue(), wanted)) {
+          try {
+            visit.differs(zooKeeper, path, wanted);
+          } catch (KeeperException.NoNodeException gone) {
+            log.debug("{} was deleted meanwhile", path);
           }
-        });
+        }
+      }
+    });
   }
 
   private interface Work {

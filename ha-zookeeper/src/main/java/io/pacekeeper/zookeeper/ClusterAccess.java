@@ -167,9 +167,8 @@ public final class ClusterAccess {
     if (!wanted[0].of(Role.OPERATOR).isEmpty()) {
       // A conflict is harmless: another client has created the document.
       OperatorDocuments.missing(client.documents())
-          .forEach(
-              (key, document) ->
-                  client.write(Transaction.of(new Transaction.Create(key, document))));
+          .forEach((key, document) ->
+              client.write(Transaction.of(new Transaction.Create(key, document))));
     }
     return new Change(changed, lists);
   }

@@ -36,26 +36,24 @@ final class CompanionMain {
 
   /** Runs the companion. It takes no arguments and reads its settings from standard input. */
   public static void main(String[] args) {
-    CompanionProgram.run(
-        map -> {
-          CompanionSettings settings = CompanionSettings.of(map);
-          Set<String> own = System.getProperties().stringPropertyNames();
-          if (!namesTls(
-              Stream.concat(own.stream(), settings.options().properties().keySet().stream()))) {
-            // ZooKeeper's client would load Java's trust store and keep it in memory, even without
-            // TLS.
-            System.setProperty(TRUST_STORE, "NONE");
-          }
-          return new ZooKeeperDeathReporter(settings);
-        });
+    CompanionProgram.run(map -> {
+      CompanionSettings settings = CompanionSettings.of(map);
+      Set<String> own = System.getProperties().stringPropertyNames();
+      if (!namesTls(
+          Stream.concat(own.stream(), settings.options().properties().keySet().stream()))) {
+        // ZooKeeper's client would load Java's trust store and keep it in memory, even without
+        // TLS.
+        System.setProperty(TRUST_STORE, "NONE");
+      }
+      return new ZooKeeperDeathReporter(settings);
+    });
   }
 
   /** Returns whether any of these properties is about TLS. */
   static boolean namesTls(Stream<String> properties) {
-    return properties.anyMatch(
-        name ->
-            name.equals("zookeeper.client.secure")
-                || name.startsWith("zookeeper.ssl.")
-                || name.startsWith("javax.net.ssl."));
+    return properties.anyMatch(name ->
+        name.equals("zookeeper.client.secure")
+            || name.startsWith("zookeeper.ssl.")
+            || name.startsWith("javax.net.ssl."));
   }
 }

@@ -133,14 +133,13 @@ class AccessTest {
 
   private static void writeSomethingOfEachKind(LayerUser user) {
     SampleDocuments.oneOfEachKind()
-        .forEach(
-            (key, document) -> {
-              if (document instanceof ConfigDocument config) {
-                user.committed(new Create(key, config.withFeatureSet(FeatureSet.NEWEST)));
-              } else if (!key.equals(DocumentKey.ACCESS)) {
-                user.committed(new Create(key, document));
-              }
-            });
+        .forEach((key, document) -> {
+          if (document instanceof ConfigDocument config) {
+            user.committed(new Create(key, config.withFeatureSet(FeatureSet.NEWEST)));
+          } else if (!key.equals(DocumentKey.ACCESS)) {
+            user.committed(new Create(key, document));
+          }
+        });
     TreeMap<String, String> many = new TreeMap<>();
     for (int i = 0; i < 12_000; i++) {
       many.put("attribute-" + i, "a value that takes some room " + i);

@@ -154,10 +154,9 @@ class CertificateTest {
         ann.hostProofs().ask(List.of("node1", "node2"), "ann", TIMEOUT, results::add);
         assertThat(results)
             .hasSize(2)
-            .allSatisfy(
-                result ->
-                    assertThat(result.text())
-                        .isEqualTo("by its right to write answers/" + result.node()))
+            .allSatisfy(result ->
+                assertThat(result.text())
+                    .isEqualTo("by its right to write answers/" + result.node()))
             .allMatch(HostProofs.Result::authorized);
       }
       try (ZooKeeperClusterClient olga = client("shop", "olga")) {

@@ -174,9 +174,8 @@ class CheckpointsOnZooKeeperTest {
 
       await()
           .atMost(MINUTE)
-          .until(
-              () ->
-                  started.values().stream().filter(own -> own.get("k").isPresent()).count() == 19);
+          .until(() ->
+              started.values().stream().filter(own -> own.get("k").isPresent()).count() == 19);
     }
   }
 
@@ -188,13 +187,12 @@ class CheckpointsOnZooKeeperTest {
       raw.zooKeeper()
           .multi(
               IntStream.range(1, 5_000)
-                  .mapToObj(
-                      i ->
-                          Op.create(
-                              parent + "/gone" + i,
-                              new byte[0],
-                              Ids.OPEN_ACL_UNSAFE,
-                              CreateMode.PERSISTENT))
+                  .mapToObj(i ->
+                      Op.create(
+                          parent + "/gone" + i,
+                          new byte[0],
+                          Ids.OPEN_ACL_UNSAFE,
+                          CreateMode.PERSISTENT))
                   .toList());
 
       node.admin().restart("job0").apply();

@@ -49,9 +49,8 @@ class ClassesAtStartTest {
     // The JDK's own classes differ between its versions, and the application chooses Logback.
     long classes =
         Files.readAllLines(folder.resolve("classes.txt")).stream()
-            .filter(
-                line ->
-                    !line.matches("(ch\\.qos|java|javax|jdk|sun|com\\.sun|org\\.(xml|w3c))\\..*"))
+            .filter(line ->
+                !line.matches("(ch\\.qos|java|javax|jdk|sun|com\\.sun|org\\.(xml|w3c))\\..*"))
             .count();
     assertThat(classes).isBetween(MAX_CLASSES * 9L / 10, (long) MAX_CLASSES);
   }

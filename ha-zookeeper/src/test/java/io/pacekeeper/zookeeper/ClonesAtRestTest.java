@@ -112,11 +112,10 @@ class ClonesAtRestTest {
     await()
         .atMost(TIMEOUT)
         .during(Duration.ofMillis(300))
-        .until(
-            () ->
-                history.equals(last.getAndSet(List.copyOf(history)))
-                    && count("start") - count("stop") == active
-                    && count("promote") - count("demote") == promoted);
+        .until(() ->
+            history.equals(last.getAndSet(List.copyOf(history)))
+                && count("start") - count("stop") == active
+                && count("promote") - count("demote") == promoted);
   }
 
   private long count(String operation) {

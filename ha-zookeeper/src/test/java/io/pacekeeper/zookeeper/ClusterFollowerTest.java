@@ -201,18 +201,17 @@ class ClusterFollowerTest {
 
   private Thread follow(ClusterFollower live) {
     Thread follower =
-        new Thread(
-            () -> {
-              while (true) {
-                try {
-                  sights.add(live.next());
-                } catch (HaException e) {
-                  refusals.add(e);
-                } catch (InterruptedException e) {
-                  return;
-                }
-              }
-            });
+        new Thread(() -> {
+          while (true) {
+            try {
+              sights.add(live.next());
+            } catch (HaException e) {
+              refusals.add(e);
+            } catch (InterruptedException e) {
+              return;
+            }
+          }
+        });
     follower.start();
     return follower;
   }

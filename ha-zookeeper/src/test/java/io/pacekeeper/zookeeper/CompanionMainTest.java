@@ -58,9 +58,8 @@ class CompanionMainTest {
   private static Stream<ProcessHandle> companions() {
     return ProcessHandle.current()
         .children()
-        .filter(
-            child ->
-                child.isAlive() && child.info().commandLine().orElse("").contains("CompanionMain"));
+        .filter(child ->
+            child.isAlive() && child.info().commandLine().orElse("").contains("CompanionMain"));
   }
 
   @Test
@@ -90,11 +89,10 @@ class CompanionMainTest {
         await()
             .pollInterval(Duration.ofMillis(20))
             .atMost(TIMEOUT)
-            .until(
-                () -> {
-                  companions().forEach(ProcessHandle::destroyForcibly);
-                  return isWithoutCompanion(node);
-                });
+            .until(() -> {
+              companions().forEach(ProcessHandle::destroyForcibly);
+              return isWithoutCompanion(node);
+            });
         assertThat(active).isEmpty();
         await().atMost(TIMEOUT).until(() -> active.contains("ledger"));
         assertThat(companions()).hasSize(1);

@@ -116,14 +116,13 @@ class DeadClientTest {
     AtomicBoolean readLost = new AtomicBoolean();
     AtomicBoolean refreshLost = new AtomicBoolean();
     try (ZooKeeperLayer layer = new ZooKeeperLayer(options)) {
-      layer.start(
-          input -> {
-            if ((input instanceof Input.ReadDone && !readLost.getAndSet(true))
-                || (input instanceof Input.Removed && !refreshLost.getAndSet(true))) {
-              throw new OutOfMemoryError("planted by a test");
-            }
-            heard.add(input);
-          });
+      layer.start(input -> {
+        if ((input instanceof Input.ReadDone && !readLost.getAndSet(true))
+            || (input instanceof Input.Removed && !refreshLost.getAndSet(true))) {
+          throw new OutOfMemoryError("planted by a test");
+        }
+        heard.add(input);
+      });
       await().until(() -> !heard.isEmpty());
 
       layer.execute(new Effect.Read(1, new Effect.Interest("n1", true)));

@@ -57,13 +57,12 @@ class FiftyThousandResourcesTest {
             .drainTimeout(Duration.ofMinutes(5))
             .companion(Companion.OFF)
             .shutdownHook(false)
-            .listener(
-                event -> {
-                  if (event instanceof ClusterEvent.ConnectionLost
-                      || event instanceof ClusterEvent.DocumentUnreadable) {
-                    problems.add(event);
-                  }
-                });
+            .listener(event -> {
+              if (event instanceof ClusterEvent.ConnectionLost
+                  || event instanceof ClusterEvent.DocumentUnreadable) {
+                problems.add(event);
+              }
+            });
     for (int number = 0; number < RESOURCES; number++) {
       builder.resource(resource("orders-shard-" + number, node));
     }

@@ -203,11 +203,10 @@ class LoginTest {
       await()
           .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(5))
-          .until(
-              () -> {
-                session.repair();
-                return proxy.connections() >= 6;
-              });
+          .until(() -> {
+            session.repair();
+            return proxy.connections() >= 6;
+          });
 
       assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThan(Duration.ofSeconds(3));
     }

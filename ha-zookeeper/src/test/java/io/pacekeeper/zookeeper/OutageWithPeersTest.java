@@ -53,13 +53,11 @@ class OutageWithPeersTest {
         await()
             .atMost(TIMEOUT)
             .during(LEASE.dividedBy(3))
-            .until(
-                () ->
-                    nodes.stream()
-                        .allMatch(
-                            node ->
-                                node.localStatus().survivesOutage()
-                                    && node.activation("on-" + node.name()).isPresent()));
+            .until(() ->
+                nodes.stream()
+                    .allMatch(node ->
+                        node.localStatus().survivesOutage()
+                            && node.activation("on-" + node.name()).isPresent()));
         List<Activation> active =
             nodes.stream().map(node -> node.activation("on-" + node.name()).orElseThrow()).toList();
         int started = starts.get();
@@ -69,10 +67,9 @@ class OutageWithPeersTest {
         for (HaNode node : nodes) {
           await()
               .atMost(TIMEOUT)
-              .untilAsserted(
-                  () ->
-                      assertThat(node.localStatus().peers().remaining())
-                          .isBetween(left.minus(TIMEOUT), left));
+              .untilAsserted(() ->
+                  assertThat(node.localStatus().peers().remaining())
+                      .isBetween(left.minus(TIMEOUT), left));
           assertThat(node.localStatus().state()).isEqualTo(LocalStatus.State.ONLINE);
         }
         server.start();
@@ -118,10 +115,9 @@ class OutageWithPeersTest {
         await()
             .atMost(TIMEOUT)
             .ignoreExceptions()
-            .until(
-                () ->
-                    Files.readString(log).contains("ready to write")
-                        && Files.exists(folder.resolve("joined")));
+            .until(() ->
+                Files.readString(log).contains("ready to write")
+                    && Files.exists(folder.resolve("joined")));
         jvm.children().forEach(companions::add);
         server.stop();
         jvm.destroyForcibly();

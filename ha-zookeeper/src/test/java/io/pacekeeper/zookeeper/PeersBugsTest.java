@@ -328,15 +328,14 @@ class PeersBugsTest {
     List<Map<String, Long>> seen = new ArrayList<>();
     patiently()
         .pollInterval(Duration.ofMillis(100))
-        .until(
-            () -> {
-              seen.add(written(nodes));
-              int count = seen.size();
-              // The plan is the last thing that the DC writes.
-              boolean planned =
-                  seen.get(count - 1).keySet().stream().anyMatch(path -> path.contains("/plans/"));
-              return planned && count > 1 && seen.get(count - 1).equals(seen.get(count - 2));
-            });
+        .until(() -> {
+          seen.add(written(nodes));
+          int count = seen.size();
+          // The plan is the last thing that the DC writes.
+          boolean planned =
+              seen.get(count - 1).keySet().stream().anyMatch(path -> path.contains("/plans/"));
+          return planned && count > 1 && seen.get(count - 1).equals(seen.get(count - 2));
+        });
     return seen.get(seen.size() - 1);
   }
 

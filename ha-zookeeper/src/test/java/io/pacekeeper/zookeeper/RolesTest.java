@@ -143,12 +143,11 @@ class RolesTest {
   private static void writeOneOfEachKind(LayerUser user) {
     user.committed(new Create(CHECKPOINTS, new CheckpointsDocument(1, Map.of(), null)));
     SampleDocuments.oneOfEachKind()
-        .forEach(
-            (key, document) -> {
-              if (!key.equals(DocumentKey.ACCESS)) {
-                user.committed(new Create(key, document));
-              }
-            });
+        .forEach((key, document) -> {
+          if (!key.equals(DocumentKey.ACCESS)) {
+            user.committed(new Create(key, document));
+          }
+        });
   }
 
   @Test
@@ -228,12 +227,10 @@ class RolesTest {
     String another = parent + "/another-" + role;
     boolean creates = role == Role.ADMIN && (key.kind().isSingle() || writes);
     assertThat(
-            allowed(
-                () -> {
-                  zooKeeper.create(
-                      another, new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
-                  zooKeeper.delete(another, -1);
-                }))
+            allowed(() -> {
+              zooKeeper.create(another, new byte[0], Ids.CREATOR_ALL_ACL, CreateMode.PERSISTENT);
+              zooKeeper.delete(another, -1);
+            }))
         .as("%s creates beside %s", role, key)
         .isEqualTo(creates);
     if (role != Role.ADMIN) {
@@ -272,10 +269,8 @@ class RolesTest {
                     .formatted(chroot, server.connectString()));
         Standby.set(operator, "node1", false, NOTE);
         Document config = operator.read(DocumentKey.CONFIG).document();
-        assertThatThrownBy(
-                () ->
-                    operator.write(
-                        Transaction.of(new Transaction.Set(DocumentKey.CONFIG, 0, config))))
+        assertThatThrownBy(() ->
+                operator.write(Transaction.of(new Transaction.Set(DocumentKey.CONFIG, 0, config))))
             .hasMessageContaining("permission denied to write config of cluster shop")
             .hasMessageEndingWith("this needs the role admin");
         assertThatThrownBy(() -> operator.access().roles())

@@ -237,9 +237,8 @@ class SecretsTest {
     ZooKeeperNode.Builder builder = ZooKeeperNode.builder("localhost:2181");
     assertThatThrownBy(() -> builder.credentialsFrom(Map.of("PACEKEEPER_CREDENTIALS", PASSWORD)))
         .hasMessage("PACEKEEPER_CREDENTIALS must contain one line: user:password");
-    assertThatThrownBy(
-            () ->
-                builder.credentialsFrom(Map.of("PACEKEEPER_CREDENTIALS_FILE", missing.toString())))
+    assertThatThrownBy(() ->
+            builder.credentialsFrom(Map.of("PACEKEEPER_CREDENTIALS_FILE", missing.toString())))
         .hasMessageContaining("no such file");
   }
 }

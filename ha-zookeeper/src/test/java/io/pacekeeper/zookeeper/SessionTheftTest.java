@@ -84,14 +84,13 @@ class SessionTheftTest {
       }
       boolean let = connected.await(REFUSED_WITHIN.toMillis(), TimeUnit.MILLISECONDS);
       Thread closing =
-          new Thread(
-              () -> {
-                try {
-                  zooKeeper.close(1_000);
-                } catch (InterruptedException e) {
-                  Thread.currentThread().interrupt();
-                }
-              });
+          new Thread(() -> {
+            try {
+              zooKeeper.close(1_000);
+            } catch (InterruptedException e) {
+              Thread.currentThread().interrupt();
+            }
+          });
       closing.start();
       closing.join(REFUSED_WITHIN.toMillis());
       return let;

@@ -64,22 +64,20 @@ class TlsTest {
     // A busy server may take longer than a second to close the connection, which is the hint.
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThatThrownBy(plain::connect)
-                    .isInstanceOf(HaException.class)
-                    .hasMessageStartingWith(
-                        "ZooKeeper at " + server.connectString() + " cannot be reached within 3s: ")
-                    .hasMessageContaining("TLS"));
+        .untilAsserted(() ->
+            assertThatThrownBy(plain::connect)
+                .isInstanceOf(HaException.class)
+                .hasMessageStartingWith(
+                    "ZooKeeper at " + server.connectString() + " cannot be reached within 3s: ")
+                .hasMessageContaining("TLS"));
     ZooKeeperClusterClient.Builder nobody = client();
     server
         .clientProperties()
-        .forEach(
-            (name, value) -> {
-              if (!name.contains("keyStore")) {
-                nobody.property(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!name.contains("keyStore")) {
+            nobody.property(name, value);
+          }
+        });
     assertThatThrownBy(nobody::connect).isInstanceOf(HaException.class);
   }
 
@@ -95,10 +93,9 @@ class TlsTest {
 
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(ConnectionTrial.explain(options))
-                      .contains("refuses this client's certificate"));
+          .untilAsserted(() ->
+              assertThat(ConnectionTrial.explain(options))
+                  .contains("refuses this client's certificate"));
     }
   }
 

@@ -95,23 +95,22 @@ class ZooKeeperClusterClientTest {
     try (ZooKeeperClusterClient client = client().cluster("shop").connect()) {
       assertThat(Standby.set(client, "node1", true, NOTE)).as("it is in standby already").isFalse();
       CompletableFuture<Void> others =
-          CompletableFuture.runAsync(
-              () -> {
-                for (int i = 0; i < 50; i++) {
-                  Stored now =
-                      node.readAll().stream()
-                          .filter(stored -> stored.key().equals(NODE))
-                          .findFirst()
-                          .orElseThrow();
-                  NodeDocument said = now.as(NodeDocument.class);
-                  node.commit(
-                      new Transaction.Set(
-                          NODE,
-                          now.version(),
-                          said.withMaintenance(
-                              i % 2 == 0 ? List.of(NodeDocument.unnamed()) : List.of(), NOTE)));
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 50; i++) {
+              Stored now =
+                  node.readAll().stream()
+                      .filter(stored -> stored.key().equals(NODE))
+                      .findFirst()
+                      .orElseThrow();
+              NodeDocument said = now.as(NodeDocument.class);
+              node.commit(
+                  new Transaction.Set(
+                      NODE,
+                      now.version(),
+                      said.withMaintenance(
+                          i % 2 == 0 ? List.of(NodeDocument.unnamed()) : List.of(), NOTE)));
+            }
+          });
       for (int i = 0; i < 10; i++) {
         assertThat(Standby.set(client, "node1", i % 2 == 1, NOTE)).isTrue();
       }
@@ -167,11 +166,8 @@ class ZooKeeperClusterClientTest {
         .isInstanceOf(HaException.class)
         .hasMessageStartingWith(
             "no cluster was found in ZooKeeper at " + server.connectString() + " below /none: ");
-    assertThatThrownBy(
-            () ->
-                ZooKeeperClusterClient.builder("127.0.0.1:1")
-                    .timeout(Duration.ofMillis(300))
-                    .connect())
+    assertThatThrownBy(() ->
+            ZooKeeperClusterClient.builder("127.0.0.1:1").timeout(Duration.ofMillis(300)).connect())
         .isInstanceOf(HaException.class)
         .hasMessage("ZooKeeper at 127.0.0.1:1 cannot be reached within 300ms: connection refused");
     try (LayerUser second =

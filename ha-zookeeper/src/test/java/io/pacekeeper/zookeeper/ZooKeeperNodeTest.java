@@ -95,12 +95,11 @@ class ZooKeeperNodeTest {
   void joiningWithTheWrongPasswordSaysSo() {
     try (HaNode node = node("node1").credentials("ann", "right".toCharArray()).join()) {
       assertThat(node.name()).isEqualTo("node1");
-      assertThatThrownBy(
-              () ->
-                  node("node2")
-                      .credentials("ann", "wrong".toCharArray())
-                      .joinTimeout(Duration.ofSeconds(3))
-                      .join())
+      assertThatThrownBy(() ->
+              node("node2")
+                  .credentials("ann", "wrong".toCharArray())
+                  .joinTimeout(Duration.ofSeconds(3))
+                  .join())
           .isInstanceOf(JoinException.class)
           .hasMessageContaining("permission denied for cluster shop")
           .hasMessageContaining("check the user and the password");

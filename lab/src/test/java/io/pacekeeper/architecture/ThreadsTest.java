@@ -181,10 +181,8 @@ class ThreadsTest {
     String name = call.getName();
     boolean isGivenThreads =
         call.getTarget().getRawParameterTypes().stream()
-            .anyMatch(
-                type ->
-                    type.isEquivalentTo(ThreadFactory.class)
-                        || type.isEquivalentTo(Executor.class));
+            .anyMatch(type ->
+                type.isEquivalentTo(ThreadFactory.class) || type.isEquivalentTo(Executor.class));
     if (name.equals("<init>")) {
       return owner.isAssignableTo(Thread.class)
           || owner.isAssignableTo(Timer.class)
@@ -250,17 +248,15 @@ class ThreadsTest {
       server.start();
       ThreadGroup group = new ThreadGroup("node");
       FutureTask<HaNode> joining =
-          new FutureTask<>(
-              () ->
-                  ZooKeeperNode.builder(server.connectString())
-                      .cluster("threads")
-                      .node("node1")
-                      .companion(Companion.PREFERRED)
-                      .startupDelay(Duration.ZERO)
-                      .resource(
-                          Resource.whileRunning("ledger", _ -> new CountDownLatch(1).await())
-                              .build())
-                      .join());
+          new FutureTask<>(() ->
+              ZooKeeperNode.builder(server.connectString())
+                  .cluster("threads")
+                  .node("node1")
+                  .companion(Companion.PREFERRED)
+                  .startupDelay(Duration.ZERO)
+                  .resource(
+                      Resource.whileRunning("ledger", _ -> new CountDownLatch(1).await()).build())
+                  .join());
       Thread starter = new Thread(group, joining, "starter");
       starter.start();
 

@@ -45,12 +45,11 @@ final class Activity {
   /** Returns what is active on a node. */
   Set<String> on(String node) {
     Set<String> active = new HashSet<>();
-    nodes.forEach(
-        (resource, on) -> {
-          if (on.contains(node)) {
-            active.add(resource);
-          }
-        });
+    nodes.forEach((resource, on) -> {
+      if (on.contains(node)) {
+        active.add(resource);
+      }
+    });
     return active;
   }
 

@@ -91,9 +91,8 @@ public final class ShardBenchmark {
             Measurement::share,
             Measurement::moves,
             Measurement::twice)
-        .map(
-            figure ->
-                Summary.of(measurements.stream().map(figure::applyAsDouble).toList()).toString())
+        .map(figure ->
+            Summary.of(measurements.stream().map(figure::applyAsDouble).toList()).toString())
         .collect(Collectors.joining(" | ", "| " + placer.title + " | ", " |"));
   }
 

@@ -279,13 +279,12 @@ final class Trial implements AutoCloseable {
     Map<String, Long> stopped = after.stopped(victim, told);
     Map<String, Long> started = after.startedElsewhere(victim, told);
     List<Double> gaps = new ArrayList<>();
-    stopped.forEach(
-        (resource, at) -> {
-          Long next = started.get(resource);
-          if (next != null) {
-            gaps.add(millis(next - at));
-          }
-        });
+    stopped.forEach((resource, at) -> {
+      Long next = started.get(resource);
+      if (next != null) {
+        gaps.add(millis(next - at));
+      }
+    });
     Summary summary = Summary.of(gaps);
     figures.put(Metric.TOTAL, millis(active - told));
     figures.put(Metric.GAP_MEDIAN, summary.median());

@@ -48,29 +48,27 @@ record ZooKeeperStore(String connectString) implements Store {
 
   @Override
   public String dc() throws Exception {
-    return ask(
-        zooKeeper -> {
-          String path = "/pacekeeper/" + ParticipantOptions.CLUSTER + "/dc/term";
-          String term = new String(zooKeeper.getData(path, false, null), UTF_8);
-          Matcher matcher = NODE.matcher(term);
-          if (!matcher.find()) {
-            throw new IllegalStateException("there is no node in the term " + term);
-          }
-          return matcher.group(1);
-        });
+    return ask(zooKeeper -> {
+      String path = "/pacekeeper/" + ParticipantOptions.CLUSTER + "/dc/term";
+      String term = new String(zooKeeper.getData(path, false, null), UTF_8);
+      Matcher matcher = NODE.matcher(term);
+      if (!matcher.find()) {
+        throw new IllegalStateException("there is no node in the term " + term);
+      }
+      return matcher.group(1);
+    });
   }
 
   @Override
   public void clear() throws Exception {
-    ask(
-        zooKeeper -> {
-          for (String child : zooKeeper.getChildren("/", false)) {
-            if (!child.equals("zookeeper")) {
-              delete(zooKeeper, "/" + child);
-            }
-          }
-          return true;
-        });
+    ask(zooKeeper -> {
+      for (String child : zooKeeper.getChildren("/", false)) {
+        if (!child.equals("zookeeper")) {
+          delete(zooKeeper, "/" + child);
+        }
+      }
+      return true;
+    });
   }
 
   private static void delete(ZooKeeper zooKeeper, String path) throws Exception {

@@ -67,12 +67,10 @@ public class Application {
     // Spring would log to the standard output.
     System.setProperty("org.springframework.boot.logging.LoggingSystem", "none");
     SpringApplication application = new SpringApplication(Application.class);
-    application.addInitializers(
-        context ->
-            workload.resources.forEach(
-                one ->
-                    ((GenericApplicationContext) context)
-                        .registerBean(one.id(), Resource.class, () -> one)));
+    application.addInitializers(context ->
+        workload.resources.forEach(one ->
+            ((GenericApplicationContext) context)
+                .registerBean(one.id(), Resource.class, () -> one)));
     ConfigurableApplicationContext context =
         application.run(all.subList(split + 1, args.length).toArray(String[]::new));
     HaNode node = context.getBean(HaNode.class);

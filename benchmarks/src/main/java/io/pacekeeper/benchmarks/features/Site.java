@@ -161,14 +161,13 @@ final class Site implements AutoCloseable {
   }
 
   void closeLater(AutoCloseable part) {
-    closer.register(
-        () -> {
-          try {
-            part.close();
-          } catch (Exception e) {
-            throw new IOException(e);
-          }
-        });
+    closer.register(() -> {
+      try {
+        part.close();
+      } catch (Exception e) {
+        throw new IOException(e);
+      }
+    });
   }
 
   @Override

@@ -56,16 +56,15 @@ final class Table {
 
   private static List<String> marks(NavigableMap<Integer, Figure> figures) {
     List<String> marks = new ArrayList<>();
-    figures.forEach(
-        (size, figure) -> {
-          Map.Entry<Integer, Figure> smaller = figures.lowerEntry(size);
-          if (smaller != null) {
-            double growth = figure.millis() / smaller.getValue().millis();
-            if (growth > MAX_GROWTH * size / smaller.getKey()) {
-              marks.add(String.format(Locale.ROOT, "**grows %.0f times at %,d**", growth, size));
-            }
-          }
-        });
+    figures.forEach((size, figure) -> {
+      Map.Entry<Integer, Figure> smaller = figures.lowerEntry(size);
+      if (smaller != null) {
+        double growth = figure.millis() / smaller.getValue().millis();
+        if (growth > MAX_GROWTH * size / smaller.getKey()) {
+          marks.add(String.format(Locale.ROOT, "**grows %.0f times at %,d**", growth, size));
+        }
+      }
+    });
     Figure largest = figures.lastEntry().getValue();
     if (largest.reads() && largest.millis() > MAX_READ_MILLIS) {
       marks.add("**reads for over a second**");

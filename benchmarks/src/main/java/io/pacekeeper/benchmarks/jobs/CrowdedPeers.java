@@ -57,12 +57,10 @@ final class CrowdedPeers {
   static AutoCloseable dbScheduler(List<String> jobs, BiConsumer<String, Instant> body) {
     List<RecurringTask<Void>> tasks =
         jobs.stream()
-            .map(
-                job ->
-                    Tasks.recurring(job, Schedules.cron(EACH_MINUTE))
-                        .execute(
-                            (task, context) ->
-                                body.accept(job, context.getExecution().executionTime)))
+            .map(job ->
+                Tasks.recurring(job, Schedules.cron(EACH_MINUTE))
+                    .execute(
+                        (task, context) -> body.accept(job, context.getExecution().executionTime)))
             .toList();
     Scheduler scheduler =
         Scheduler.create(Peers.database(CONNECTIONS))

@@ -51,10 +51,9 @@ public final class Peers {
   public static void main(String[] args) throws IOException {
     List<RecurringTask<Void>> tasks =
         IntStream.range(0, 6)
-            .mapToObj(
-                i ->
-                    Tasks.recurring(args[0] + "-" + i, FixedDelay.ofHours(1))
-                        .execute((task, context) -> {}))
+            .mapToObj(i ->
+                Tasks.recurring(args[0] + "-" + i, FixedDelay.ofHours(1))
+                    .execute((task, context) -> {}))
             .toList();
     Scheduler.create(database()).startTasks(tasks).build().start();
     System.out.println("ready");
@@ -100,21 +99,20 @@ public final class Peers {
         new LockConfiguration(Instant.now(), "warm-up", JobNode.PATIENCE, Duration.ZERO));
     Semaphore ended = new Semaphore(0);
     FutureTask<Boolean> timer =
-        new FutureTask<>(
-            () -> {
-              while (true) {
-                Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
-                if (ended.tryAcquire(
-                    Duration.between(Instant.now(), due).toMillis() + 1, TimeUnit.MILLISECONDS)) {
-                  return true;
-                }
-                Runnable run = () -> body.accept(due);
-                locks.executeWithLock(
-                    run,
-                    new LockConfiguration(
-                        Instant.now(), "tick", JobNode.PATIENCE, Duration.ofMillis(500)));
-              }
-            });
+        new FutureTask<>(() -> {
+          while (true) {
+            Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+            if (ended.tryAcquire(
+                Duration.between(Instant.now(), due).toMillis() + 1, TimeUnit.MILLISECONDS)) {
+              return true;
+            }
+            Runnable run = () -> body.accept(due);
+            locks.executeWithLock(
+                run,
+                new LockConfiguration(
+                    Instant.now(), "tick", JobNode.PATIENCE, Duration.ofMillis(500)));
+          }
+        });
     new Thread(timer, "timer").start();
     return () -> {
       ended.release();

@@ -109,14 +109,13 @@ final class Application {
   /** Notes the JVMs that have ended by themselves, and returns how many these are so far. */
   int countEnded() {
     Map.copyOf(jvms)
-        .forEach(
-            (node, jvm) -> {
-              if (!jvm.isAlive()) {
-                jvms.remove(node);
-                died(node, System.nanoTime());
-                endedUnasked++;
-              }
-            });
+        .forEach((node, jvm) -> {
+          if (!jvm.isAlive()) {
+            jvms.remove(node);
+            died(node, System.nanoTime());
+            endedUnasked++;
+          }
+        });
     return endedUnasked;
   }
 

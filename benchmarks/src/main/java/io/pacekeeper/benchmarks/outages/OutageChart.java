@@ -112,10 +112,10 @@ public final class OutageChart {
   /** A background of its own keeps the chart legible on a dark page. */
   private String svg() {
     return """
-        <svg xmlns='http://www.w3.org/2000/svg' width='%1$s' height='%2$s' viewBox='0 0 %1$s %2$s' font-family='sans-serif' font-size='12' fill='#1f2328'>
-          <rect width='%1$s' height='%2$s' rx='10' fill='#fff' stroke='#d0d7de'/>
-        %3$s</svg>
-        """
+    <svg xmlns='http://www.w3.org/2000/svg' width='%1$s' height='%2$s' viewBox='0 0 %1$s %2$s' font-family='sans-serif' font-size='12' fill='#1f2328'>
+      <rect width='%1$s' height='%2$s' rx='10' fill='#fff' stroke='#d0d7de'/>
+    %3$s</svg>
+    """
         .formatted(WIDTH, baseline + MARGIN, body);
   }
 }

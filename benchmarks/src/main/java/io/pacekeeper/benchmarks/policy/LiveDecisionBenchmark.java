@@ -111,11 +111,10 @@ public class LiveDecisionBenchmark {
     SortedMap<String, SortedMap<String, ResourceState>> started = new TreeMap<>();
     Scheduler.schedule(nothing, NOW)
         .assignment()
-        .forEach(
-            (id, node) ->
-                started
-                    .computeIfAbsent(node, name -> new TreeMap<>())
-                    .put(id, new ResourceState(Phase.STARTED, 1, 0, null)));
+        .forEach((id, node) ->
+            started
+                .computeIfAbsent(node, name -> new TreeMap<>())
+                .put(id, new ResourceState(Phase.STARTED, 1, 0, null)));
     for (int n = 0; n < nodes; n++) {
       boolean lost = n == 0 && situation == Situation.NODE_LOST;
       states.put(

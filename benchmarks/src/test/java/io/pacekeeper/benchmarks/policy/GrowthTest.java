@@ -97,12 +97,11 @@ class GrowthTest {
     assertThat(ended && process.exitValue() == 0).as(text).isTrue();
     text.lines()
         .map(line -> line.trim().split(" +", -1))
-        .forEach(
-            words ->
-                TIMES.merge(
-                    Shape.valueOf(words[0]),
-                    new Times(Double.parseDouble(words[1]), Double.parseDouble(words[2])),
-                    Times::best));
+        .forEach(words ->
+            TIMES.merge(
+                Shape.valueOf(words[0]),
+                new Times(Double.parseDouble(words[1]), Double.parseDouble(words[2])),
+                Times::best));
   }
 
   /** The least milliseconds that were seen for a cluster of either size. */

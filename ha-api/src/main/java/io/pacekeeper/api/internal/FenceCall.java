@@ -38,9 +38,8 @@ public record FenceCall(FencingResult result, PowerState power) {
       Duration timeout)
       throws IOException {
     StringBuilder lines = new StringBuilder();
-    input.forEach(
-        (name, value) ->
-            lines.append(name).append('=').append(requireOneLine(name, value)).append('\n'));
+    input.forEach((name, value) ->
+        lines.append(name).append('=').append(requireOneLine(name, value)).append('\n'));
     Duration budget = timeout.minusNanos(Math.min(timeout.toNanos() / 10, MAX_HEADSTART_NANOS));
     ProgramExecution execution;
     try {

@@ -67,11 +67,10 @@ public final class MethodResults {
     return Stream.<Class<?>>iterate(
             type, at -> at != null && at != method.getDeclaringClass(), Class::getSuperclass)
         .flatMap(at -> Stream.of(at.getDeclaredMethods()))
-        .anyMatch(
-            other ->
-                !other.isBridge()
-                    && other.getName().equals(method.getName())
-                    && Arrays.equals(other.getParameterTypes(), method.getParameterTypes()));
+        .anyMatch(other ->
+            !other.isBridge()
+                && other.getName().equals(method.getName())
+                && Arrays.equals(other.getParameterTypes(), method.getParameterTypes()));
   }
 
   /**

@@ -76,14 +76,13 @@ public final class MethodStage {
     seen.add(stage);
     // Use whenComplete(), because not every CompletionStage supports toCompletableFuture().
     var _ =
-        stage.whenComplete(
-            (result, thrown) -> {
-              if (result instanceof CompletionStage<?> inner && !seen.contains(inner)) {
-                follow(inner, seen, action);
-              } else {
-                action.accept(result, thrown);
-              }
-            });
+        stage.whenComplete((result, thrown) -> {
+          if (result instanceof CompletionStage<?> inner && !seen.contains(inner)) {
+            follow(inner, seen, action);
+          } else {
+            action.accept(result, thrown);
+          }
+        });
   }
 
   private void completed(@Nullable Object result, @Nullable Throwable thrown) {

@@ -192,15 +192,14 @@ class CommandFencingDeviceTest {
     FencingDevice device = shell("echo $$ > \"$1\"; exec sleep 62", pids()).build();
     BlockingQueue<String> heard = new ArrayBlockingQueue<>(1);
     Thread caller =
-        new Thread(
-            () -> {
-              try {
-                FencingResult result = device.off(TARGET);
-                heard.add(result.detail() + " " + Thread.currentThread().isInterrupted());
-              } catch (Exception e) {
-                heard.add(e.toString());
-              }
-            });
+        new Thread(() -> {
+          try {
+            FencingResult result = device.off(TARGET);
+            heard.add(result.detail() + " " + Thread.currentThread().isInterrupted());
+          } catch (Exception e) {
+            heard.add(e.toString());
+          }
+        });
     Process pipe = new ProcessBuilder("mkfifo", pids()).start();
     assertThat(pipe.waitFor()).isZero();
     caller.start();

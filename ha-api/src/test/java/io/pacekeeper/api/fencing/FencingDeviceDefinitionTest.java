@@ -31,12 +31,11 @@ class FencingDeviceDefinitionTest {
   @Test
   void theDelayIsBetweenTheBaseAndTheMaximumAsChanceHasIt() {
     FencingDeviceDefinition device =
-        device(
-            builder ->
-                builder
-                    .delayBase(SECOND)
-                    .delayBase("node2", Duration.ofSeconds(4))
-                    .delayMax(Duration.ofSeconds(5)));
+        device(builder ->
+            builder
+                .delayBase(SECOND)
+                .delayBase("node2", Duration.ofSeconds(4))
+                .delayMax(Duration.ofSeconds(5)));
     assertThat(device.delay("node1", 0)).isEqualTo(SECOND);
     assertThat(device.delay("node1", 0.5)).isEqualTo(Duration.ofSeconds(3));
     assertThat(device.delay("node2", 0.5)).isEqualTo(Duration.ofMillis(4_500));

@@ -58,11 +58,10 @@ record PostgresAccess(PostgresClient client) implements StoreAccess {
     Role highest = kept.get(0).role();
     String groups =
         kept.stream()
-            .map(
-                one ->
-                    one.role() == highest
-                        ? one.group()
-                        : "%s (%s)".formatted(one.group(), DisplayText.word(one.role())))
+            .map(one ->
+                one.role() == highest
+                    ? one.group()
+                    : "%s (%s)".formatted(one.group(), DisplayText.word(one.role())))
             .collect(joining(" and "));
     String revokes =
         kept.stream().flatMap(one -> one.revokes().stream()).distinct().collect(joining("; "));

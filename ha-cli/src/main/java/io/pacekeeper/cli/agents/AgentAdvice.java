@@ -45,10 +45,8 @@ record AgentAdvice(List<AgentMetadata.Action> actions) {
     List<String> all = AgentCatalog.ofHost().resourceAgentNames();
     List<String> found =
         all.stream()
-            .filter(
-                one ->
-                    one.equals(name)
-                        || one.substring(one.lastIndexOf(':') + 1).equalsIgnoreCase(name))
+            .filter(one ->
+                one.equals(name) || one.substring(one.lastIndexOf(':') + 1).equalsIgnoreCase(name))
             .toList();
     if (found.size() == 1) {
       return found.get(0);

@@ -65,10 +65,9 @@ public final class AgentCommands {
     @Override
     public Integer call() {
       AgentMetadata metadata =
-          CommandInput.checked(
-              () ->
-                  AgentCatalog.ofHost()
-                      .metadata(isForDevices(spec) ? agent : AgentAdvice.fullName(agent)));
+          CommandInput.checked(() ->
+              AgentCatalog.ofHost()
+                  .metadata(isForDevices(spec) ? agent : AgentAdvice.fullName(agent)));
       PrintWriter out = spec.commandLine().getOut();
       out.printf(
           "%s - %s%n%n%s%n%nParameters:%n",

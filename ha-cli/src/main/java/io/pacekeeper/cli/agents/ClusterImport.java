@@ -147,15 +147,14 @@ public final class ClusterImport implements Callable<Integer> {
         Transaction.write(DocumentKey.CONFIG, stored.get(DocumentKey.CONFIG), config.with(note)));
     imported
         .nodes()
-        .forEach(
-            (node, settings) -> {
-              DocumentKey key = DocumentKey.node(node);
-              if (stored.containsKey(key)) {
-                out.println(node + " keeps the settings that it has in this cluster.");
-              } else {
-                steps.add(new Transaction.Create(key, settings));
-              }
-            });
+        .forEach((node, settings) -> {
+          DocumentKey key = DocumentKey.node(node);
+          if (stored.containsKey(key)) {
+            out.println(node + " keeps the settings that it has in this cluster.");
+          } else {
+            steps.add(new Transaction.Create(key, settings));
+          }
+        });
     for (String node : absent) {
       requireOffline(view, node);
       DocumentKey key = DocumentKey.lease(node);
@@ -188,11 +187,10 @@ public final class ClusterImport implements Callable<Integer> {
   private static void warn(FencingDeviceDefinition device, PrintWriter out) {
     Optional.ofNullable(device.agent())
         .flatMap(agent -> UnreliableAgents.reason(agent.name()))
-        .ifPresent(
-            reason ->
-                out.println(
-                    "Warning: %s: run pk fence device delete %s"
-                        .formatted(DeviceCheck.unreliable(device.id(), reason), device.id())));
+        .ifPresent(reason ->
+            out.println(
+                "Warning: %s: run pk fence device delete %s"
+                    .formatted(DeviceCheck.unreliable(device.id(), reason), device.id())));
   }
 
   private static ConfigDocument inMaintenance(ConfigDocument config, boolean on) {
@@ -228,10 +226,8 @@ public final class ClusterImport implements Callable<Integer> {
   private static boolean runsAgents(ClusterView view, String node) {
     NodeState state = view.cib().nodes().get(node);
     ReportDocument report =
-        CommandInput.checked(
-                () ->
-                    Optional.ofNullable(
-                        view.document(DocumentKey.report(node), ReportDocument.class)))
+        CommandInput.checked(() ->
+                Optional.ofNullable(view.document(DocumentKey.report(node), ReportDocument.class)))
             .orElse(null);
     return state != null
         && state.membership() == NodeState.Membership.ONLINE
@@ -259,11 +255,10 @@ public final class ClusterImport implements Callable<Integer> {
       edit.put(definition);
     }
     FencingDefinition fencing = imported.administered().fencing();
-    edit.fencing(
-        (devices, topologies) -> {
-          devices.putAll(fencing.devices());
-          topologies.addAll(fencing.topologies());
-        });
+    edit.fencing((devices, topologies) -> {
+      devices.putAll(fencing.devices());
+      topologies.addAll(fencing.topologies());
+    });
     imported.overrides().forEach(edit::set);
     imported.constraints().forEach(edit::add);
     imported

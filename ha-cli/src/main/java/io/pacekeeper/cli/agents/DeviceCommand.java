@@ -243,13 +243,12 @@ public final class DeviceCommand extends CommandGroup {
                 throw new HaException(FencingSetup.switchesNothing(level));
               }
             }
-            edit.fencing(
-                (devices, topologies) -> {
-                  topologies.removeIf(one -> one.target().equals(node));
-                  if (!wanted.isEmpty()) {
-                    topologies.add(new FencingTopology(FencingTopology.Match.NODE, node, wanted));
-                  }
-                });
+            edit.fencing((devices, topologies) -> {
+              topologies.removeIf(one -> one.target().equals(node));
+              if (!wanted.isEmpty()) {
+                topologies.add(new FencingTopology(FencingTopology.Match.NODE, node, wanted));
+              }
+            });
           });
     }
   }

@@ -53,19 +53,17 @@ final class DeviceSettings {
     }
     FencingDeviceDefinition.Builder device = FencingDeviceDefinition.builder(id);
     SortedMap<String, String> parameters = new TreeMap<>();
-    settings.forEach(
-        (name, value) -> {
-          Optional<String> instead =
-              CommandInput.value(
-                  name, value, text -> Optional.ofNullable(instead(agent, name, text)));
-          if (instead.isPresent()) {
-            notes.accept("%s of %s is left out: %s".formatted(name, id, instead.get()));
-          } else if (!NOT_OF_THE_AGENT.matcher(name).matches()) {
-            parameters.put(name, FenceCall.requireOneLine(name, value));
-          } else if (!CommandInput.value(name, value, text -> set(device, name, text))) {
-            unsupported.accept(name);
-          }
-        });
+    settings.forEach((name, value) -> {
+      Optional<String> instead =
+          CommandInput.value(name, value, text -> Optional.ofNullable(instead(agent, name, text)));
+      if (instead.isPresent()) {
+        notes.accept("%s of %s is left out: %s".formatted(name, id, instead.get()));
+      } else if (!NOT_OF_THE_AGENT.matcher(name).matches()) {
+        parameters.put(name, FenceCall.requireOneLine(name, value));
+      } else if (!CommandInput.value(name, value, text -> set(device, name, text))) {
+        unsupported.accept(name);
+      }
+    });
     if (parameters.containsKey("power_timeout") && !parameters.containsKey("disable_timeout")) {
       notes.accept(
           "power_timeout of %s has no effect without disable_timeout=false: a call may take as long as pcmk_reboot_timeout, or else stonith-timeout"
@@ -146,14 +144,13 @@ final class DeviceSettings {
   private static void byNode(String value, BiConsumer<String, String> entries) {
     MAP.splitAsStream(value)
         .filter(entry -> !entry.isEmpty())
-        .forEach(
-            entry -> {
-              String[] parts = entry.split("[:=]", 2);
-              if (parts.length < 2) {
-                throw new IllegalArgumentException("write it like node1:VALUE;node2:VALUE");
-              }
-              entries.accept(parts[0], parts[1]);
-            });
+        .forEach(entry -> {
+          String[] parts = entry.split("[:=]", 2);
+          if (parts.length < 2) {
+            throw new IllegalArgumentException("write it like node1:VALUE;node2:VALUE");
+          }
+          entries.accept(parts[0], parts[1]);
+        });
   }
 
   /** Throws if a parameter is wrong, or if the device would switch off the wrong host. */

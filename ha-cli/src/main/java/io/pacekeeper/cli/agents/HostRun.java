@@ -132,11 +132,10 @@ public final class HostRun implements Callable<Integer> {
       if (meters != null) {
         spec.commandLine().getOut().println("The meters are at " + meters.url());
       }
-      CommandInput.checked(
-          () -> {
-            running.start();
-            return running;
-          });
+      CommandInput.checked(() -> {
+        running.start();
+        return running;
+      });
       running.whenClosed().toCompletableFuture().join();
     } catch (CompletionException e) {
       throw new HaException(

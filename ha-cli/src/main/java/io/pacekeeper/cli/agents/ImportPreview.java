@@ -66,12 +66,11 @@ record ImportPreview(
     }
     for (NodeState node : result.nodes().values()) {
       node.resources()
-          .forEach(
-              (name, state) -> {
-                if (state.phase().isPossiblyActive()) {
-                  add(ours, InstanceName.resource(name), node.name(), state.isPossiblyPromoted());
-                }
-              });
+          .forEach((name, state) -> {
+            if (state.phase().isPossiblyActive()) {
+              add(ours, InstanceName.resource(name), node.name(), state.isPossiblyPromoted());
+            }
+          });
     }
     addRunning(Simulation.outcome(cib.input(), cib.decided().time()), theirs);
     return new ImportPreview(ours, theirs);
@@ -153,15 +152,14 @@ record ImportPreview(
   /** Returns a line for each resource. */
   List<String> lines() {
     List<String> lines = new ArrayList<>();
-    ours.forEach(
-        (id, places) -> {
-          List<String> theirs = pacemakers.getOrDefault(id, List.of());
-          lines.add(
-              id
-                  + ": "
-                  + text(places)
-                  + (places.equals(theirs) ? "" : "; with Pacemaker: " + text(theirs)));
-        });
+    ours.forEach((id, places) -> {
+      List<String> theirs = pacemakers.getOrDefault(id, List.of());
+      lines.add(
+          id
+              + ": "
+              + text(places)
+              + (places.equals(theirs) ? "" : "; with Pacemaker: " + text(theirs)));
+    });
     return lines;
   }
 

@@ -51,26 +51,21 @@ record ImportRemainder(PacemakerCluster cib) {
       }
     }
     names(input.resourceParameterDefaults())
-        .forEach(
-            name ->
-                cib.unsupported().add("default parameter " + name + ": give it to each resource"));
+        .forEach(name ->
+            cib.unsupported().add("default parameter " + name + ": give it to each resource"));
     input
         .status()
-        .forEach(
-            node ->
-                names(node.attributes())
-                    .filter(name -> name.matches("standby|maintenance"))
-                    .forEach(
-                        name ->
-                            dropped.put(
-                                "the transient attribute " + name, String.valueOf(node.name()))));
+        .forEach(node ->
+            names(node.attributes())
+                .filter(name -> name.matches("standby|maintenance"))
+                .forEach(name ->
+                    dropped.put("the transient attribute " + name, String.valueOf(node.name()))));
     input.constraints().forEach(this::constraint);
     dropped
         .asMap()
-        .forEach(
-            (what, owners) ->
-                cib.differences()
-                    .add("%s of %s is not imported".formatted(what, String.join(", ", owners))));
+        .forEach((what, owners) ->
+            cib.differences()
+                .add("%s of %s is not imported".formatted(what, String.join(", ", owners))));
     if (Stream.concat(names(input.resourceDefaults()), names(input.operationDefaults()))
         .findAny()
         .isPresent()) {
@@ -79,10 +74,9 @@ record ImportRemainder(PacemakerCluster cib) {
     }
     input
         .tags()
-        .forEach(
-            tag ->
-                cib.differences()
-                    .add("the tag or template " + tag.id() + " is replaced by its resources"));
+        .forEach(tag ->
+            cib.differences()
+                .add("the tag or template " + tag.id() + " is replaced by its resources"));
   }
 
   private void resource(ResourceDefinition resource, Multimap<String, String> dropped) {

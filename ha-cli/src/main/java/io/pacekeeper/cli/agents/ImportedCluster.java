@@ -38,12 +38,10 @@ record ImportedCluster(
   static ImportedCluster of(PacemakerCluster cib, List<FencingTopology> topologies) {
     ConfigEdit edit = new ConfigEdit(ConfigDocument.EMPTY);
     cib.values(cib.input().options(), cib.context())
-        .forEach(
-            (name, value) ->
-                cib.attempt(
-                    "property " + name,
-                    () ->
-                        setProperty(cib, edit, name.replaceFirst("^fencing-", "stonith-"), value)));
+        .forEach((name, value) ->
+            cib.attempt(
+                "property " + name,
+                () -> setProperty(cib, edit, name.replaceFirst("^fencing-", "stonith-"), value)));
     new ImportedResources(cib, edit).addAll();
     new ImportedConstraints(cib, edit).addAll();
     new ImportRemainder(cib).name();

@@ -70,12 +70,11 @@ record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
       throw new HaException("it is disabled");
     }
     UnreliableAgents.refusal(primitive.definition().type())
-        .ifPresent(
-            reason ->
-                noteAgent(
-                    id,
-                    reason
-                        + ": remove the device from the CIB, because --force imports it, and a resource can then run twice"));
+        .ifPresent(reason ->
+            noteAgent(
+                id,
+                reason
+                    + ": remove the device from the CIB, because --force imports it, and a resource can then run twice"));
     Map<String, String> settings = parameters(primitive);
     settings.putAll(deviceMonitor(primitive.definition()));
     FencingDeviceDefinition device =
@@ -148,10 +147,8 @@ record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
     UnsupportedAgents.reason(definition)
         .ifPresentOrElse(reason -> noteAgent(id, reason), () -> noteIfMissing(id, agent.name()));
     edit.put(AgentAdvice.NONE.monitored(definition, settings));
-    settings.forEach(
-        (name, value) ->
-            cib.attempt(
-                "setting of " + id, () -> ResourceCreate.set(edit, id, Map.of(name, value))));
+    settings.forEach((name, value) ->
+        cib.attempt("setting of " + id, () -> ResourceCreate.set(edit, id, Map.of(name, value))));
   }
 
   private void noteIfMissing(String id, String agent) {
@@ -200,14 +197,13 @@ record ImportedResources(PacemakerCluster cib, ConfigEdit edit) {
     Map<String, String> settings = operations(primitive.definition());
     primitive
         .meta()
-        .forEach(
-            (name, value) -> {
-              if (!value.isEmpty()
-                  && !value.matches("#?default")
-                  && (SAME_NAME.contains(name) || name.equals("migration-threshold"))) {
-                settings.put(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!value.isEmpty()
+              && !value.matches("#?default")
+              && (SAME_NAME.contains(name) || name.equals("migration-threshold"))) {
+            settings.put(name, value);
+          }
+        });
     String role = Objects.requireNonNullElse(primitive.meta("target-role"), "");
     if (role.matches("(?i)stopped|unpromoted|slave")) {
       settings.put("target-role", role.equalsIgnoreCase("stopped") ? "Stopped" : "Unpromoted");

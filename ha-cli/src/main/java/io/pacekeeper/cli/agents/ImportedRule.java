@@ -31,11 +31,10 @@ record ImportedRule(PacemakerCluster cib, Rule source) {
   /** Returns the rules that count. Pacemaker ignores one whose role it does not know. */
   static List<ImportedRule> of(PacemakerCluster cib, LocationDefinition location) {
     return location.rules().stream()
-        .filter(
-            rule ->
-                rule.role() == null
-                    || Objects.requireNonNullElse(Role.parse(rule.role()), Role.UNKNOWN)
-                        != Role.UNKNOWN)
+        .filter(rule ->
+            rule.role() == null
+                || Objects.requireNonNullElse(Role.parse(rule.role()), Role.UNKNOWN)
+                    != Role.UNKNOWN)
         .map(rule -> new ImportedRule(cib, rule))
         .toList();
   }

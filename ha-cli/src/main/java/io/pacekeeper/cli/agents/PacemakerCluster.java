@@ -58,18 +58,17 @@ record PacemakerCluster(WorkingSet decided, Set<String> differences, Set<String>
         input.operationDefaults(),
         input.tickets(),
         input.nodes().stream()
-            .map(
-                node ->
-                    new NodeState(
-                        node.id(),
-                        node.name(),
-                        "true",
-                        "online",
-                        "member",
-                        "member",
-                        List.of(),
-                        /* utilization= */ List.of(),
-                        List.of()))
+            .map(node ->
+                new NodeState(
+                    node.id(),
+                    node.name(),
+                    "true",
+                    "online",
+                    "member",
+                    "member",
+                    List.of(),
+                    /* utilization= */ List.of(),
+                    List.of()))
             .toList());
   }
 
@@ -106,12 +105,11 @@ record PacemakerCluster(WorkingSet decided, Set<String> differences, Set<String>
   void noteRules(List<AttributeSet> sets) {
     sets.stream()
         .filter(set -> !set.rules().isEmpty())
-        .forEach(
-            set ->
-                unsupported.add(
-                    "rule of "
-                        + set.id()
-                        + ": it is evaluated only once, at the import and without node attributes"));
+        .forEach(set ->
+            unsupported.add(
+                "rule of "
+                    + set.id()
+                    + ": it is evaluated only once, at the import and without node attributes"));
   }
 
   /** Returns all instances of all primitives in a resource, in order. */

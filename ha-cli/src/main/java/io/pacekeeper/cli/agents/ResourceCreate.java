@@ -142,13 +142,11 @@ public final class ResourceCreate implements Callable<Integer> {
 
   /** Sets overrides, and refuses the first that the resource cannot have. */
   static void set(ConfigEdit edit, String id, Map<String, String> settings) {
-    settings.forEach(
-        (name, value) -> {
-          if (!value.isEmpty()) {
-            CommandInput.value(
-                name, value, text -> Overrides.apply(edit.administered(id), name, text));
-          }
-        });
+    settings.forEach((name, value) -> {
+      if (!value.isEmpty()) {
+        CommandInput.value(name, value, text -> Overrides.apply(edit.administered(id), name, text));
+      }
+    });
     edit.set(id, settings);
   }
 }

@@ -56,12 +56,11 @@ public final class ResourceDefaults implements Callable<Integer> {
         AgentAdvice.NONE.monitored(
             AgentAdvice.NONE.cloned(
                 ResourceDefinition.ofDefaults("sample"), true, new HashMap<>()));
-    defaults.forEach(
-        (name, value) -> {
-          if (!value.isEmpty()) {
-            CommandInput.value(name, value, text -> Overrides.apply(sample, name, text));
-          }
-        });
+    defaults.forEach((name, value) -> {
+      if (!value.isEmpty()) {
+        CommandInput.value(name, value, text -> Overrides.apply(sample, name, text));
+      }
+    });
   }
 
   private static int change(CommandSpec spec, SortedMap<String, String> wanted) {

@@ -108,24 +108,20 @@ public final class ResourceGroups extends CommandGroup {
       edit.removeConstraintsOn(group.name());
     } else if (!next.equals(first)) {
       edit.settings(first)
-          .forEach(
-              (name, value) -> {
-                if (name.startsWith(AddedConstraint.PREFIX)) {
-                  edit.set(first, Map.of(name, ""));
-                  edit.set(next, Map.of(name, value));
-                }
-              });
-      edit.update(
-          config ->
-              config.withConstraints(
-                  config.constraints().stream()
-                      .map(
-                          one ->
-                              one.resource().equals(first)
-                                  ? new ResourceLocation(
-                                      one.id(), next, one.location(), one.until())
-                                  : one)
-                      .toList()));
+          .forEach((name, value) -> {
+            if (name.startsWith(AddedConstraint.PREFIX)) {
+              edit.set(first, Map.of(name, ""));
+              edit.set(next, Map.of(name, value));
+            }
+          });
+      edit.update(config ->
+          config.withConstraints(
+              config.constraints().stream()
+                  .map(one ->
+                      one.resource().equals(first)
+                          ? new ResourceLocation(one.id(), next, one.location(), one.until())
+                          : one)
+                  .toList()));
     }
   }
 
@@ -138,13 +134,12 @@ public final class ResourceGroups extends CommandGroup {
     }
     for (String id : leaving) {
       edit.settings(id)
-          .forEach(
-              (name, value) -> {
-                if (GroupTickets.of(group.name(), name, value) != null) {
-                  edit.set(id, Map.of(name, ""));
-                  edit.set(next, Map.of(name, value));
-                }
-              });
+          .forEach((name, value) -> {
+            if (GroupTickets.of(group.name(), name, value) != null) {
+              edit.set(id, Map.of(name, ""));
+              edit.set(next, Map.of(name, value));
+            }
+          });
     }
   }
 

@@ -112,9 +112,8 @@ public record ResourceWords(
       rest.remove("interval"); // pcs writes this for one-off operations.
     }
     SortedMap<String, String> settings = new TreeMap<>();
-    rest.forEach(
-        (limit, value) ->
-            settings.put("op." + (promoted ? "promoted-monitor" : name) + "." + limit, value));
+    rest.forEach((limit, value) ->
+        settings.put("op." + (promoted ? "promoted-monitor" : name) + "." + limit, value));
     return settings;
   }
 

@@ -25,10 +25,9 @@ final class UnsupportedAgents {
           default -> null;
         };
     return Optional.ofNullable(needed)
-        .map(
-            what ->
-                "%s needs %s, which Pacekeeper does not have: use another agent, or leave it to Pacemaker"
-                    .formatted(agent.name(), what));
+        .map(what ->
+            "%s needs %s, which Pacekeeper does not have: use another agent, or leave it to Pacemaker"
+                .formatted(agent.name(), what));
   }
 
   /** Only warns, because another version of the agent may need less. */

@@ -87,12 +87,11 @@ final class ClusterStatusCommand implements Callable<Integer> {
       out.println("Node List:");
     }
     NodesByState.of(status)
-        .forEach(
-            (state, names) -> {
-              if (!names.isEmpty()) {
-                out.println("  * %s: [ %s ]".formatted(state, String.join(" ", names)));
-              }
-            });
+        .forEach((state, names) -> {
+          if (!names.isEmpty()) {
+            out.println("  * %s: [ %s ]".formatted(state, String.join(" ", names)));
+          }
+        });
     out.println();
   }
 

@@ -39,14 +39,13 @@ final class ConfigChange {
     GroupSettings groups = GroupSettings.of(before);
     wanted
         .resources()
-        .forEach(
-            (resource, overrides) -> {
-              if (resource.equals(ConfigDocument.ADMINISTRATOR)) {
-                ResourceDefaults.check(overrides);
-              } else if (!overrides.equals(before.overrides().get(resource))) {
-                requirePossible(view, groups, resource, overrides);
-              }
-            });
+        .forEach((resource, overrides) -> {
+          if (resource.equals(ConfigDocument.ADMINISTRATOR)) {
+            ResourceDefaults.check(overrides);
+          } else if (!overrides.equals(before.overrides().get(resource))) {
+            requirePossible(view, groups, resource, overrides);
+          }
+        });
     Set<String> ids = new HashSet<>();
     MoveConstraints.directives(view).locations().forEach(location -> ids.add(location.id()));
     for (ResourceLocation constraint : wanted.constraints()) {

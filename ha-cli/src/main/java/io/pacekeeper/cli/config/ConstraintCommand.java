@@ -201,15 +201,9 @@ public final class ConstraintCommand extends CommandGroup {
         throw new HaException("resource-discovery does not end by itself: leave --for out");
       }
       RuleLocation location =
-          CommandInput.checked(
-              () ->
-                  new RuleLocation(
-                      RuleText.ofNode(node),
-                      score(),
-                      null,
-                      Role.STARTED,
-                      discovery,
-                      ZoneOffset.UTC));
+          CommandInput.checked(() ->
+              new RuleLocation(
+                  RuleText.ofNode(node), score(), null, Role.STARTED, discovery, ZoneOffset.UTC));
       return ConfigEdit.apply(
           spec,
           ConstraintEntry.describe(resource, location),

@@ -73,12 +73,11 @@ record ConstraintEntry(
     List<ConstraintEntry> all = new ArrayList<>();
     config
         .applications()
-        .forEach(
-            (application, declared) ->
-                declared
-                    .resources()
-                    .values()
-                    .forEach(definition -> addDeclared(all, application, definition)));
+        .forEach((application, declared) ->
+            declared
+                .resources()
+                .values()
+                .forEach(definition -> addDeclared(all, application, definition)));
     config.constraints().forEach(one -> all.add(location(one, ADMINISTRATOR)));
     all.addAll(added(config));
     MoveConstraints.directives(view).locations().forEach(one -> all.add(location(one, "move")));
@@ -90,15 +89,13 @@ record ConstraintEntry(
     List<ConstraintEntry> added = new ArrayList<>();
     config
         .overrides()
-        .forEach(
-            (resource, overrides) ->
-                overrides.forEach(
-                    (name, value) -> {
-                      if (name.startsWith(AddedConstraint.PREFIX)) {
-                        String id = name.substring(AddedConstraint.PREFIX.length());
-                        added.add(added(resource, id, value));
-                      }
-                    }));
+        .forEach((resource, overrides) ->
+            overrides.forEach((name, value) -> {
+              if (name.startsWith(AddedConstraint.PREFIX)) {
+                String id = name.substring(AddedConstraint.PREFIX.length());
+                added.add(added(resource, id, value));
+              }
+            }));
     return added;
   }
 

@@ -41,9 +41,8 @@ final class ConstraintForms {
   static int location(CommandSpec spec, List<String> words) {
     List<String> settings =
         words.stream()
-            .filter(
-                word ->
-                    word.matches("(role|score|id|score-attribute|resource-discovery|time-zone)=.*"))
+            .filter(word ->
+                word.matches("(role|score|id|score-attribute|resource-discovery|time-zone)=.*"))
             .toList();
     List<String> rest = words.stream().skip(2).filter(word -> !settings.contains(word)).toList();
     if (rest.isEmpty() || !Set.of("prefers", "avoids", "rule").contains(words.get(1))) {
@@ -122,9 +121,8 @@ final class ConstraintForms {
     try {
       Rule rule = Rule.parse(text);
       return rule.expressions().stream()
-              .anyMatch(
-                  one ->
-                      one.attribute().matches("date|\\(.*|#kind|#id|#is_dc|#(site|cluster)-name"))
+              .anyMatch(one ->
+                  one.attribute().matches("date|\\(.*|#kind|#id|#is_dc|#(site|cluster)-name"))
           ? null
           : rule;
     } catch (IllegalArgumentException notPlain) {
@@ -149,11 +147,10 @@ final class ConstraintForms {
     }
     if (target.isGroup()) {
       // The group may have had another first member.
-      others.removeIf(
-          one ->
-              one.resource().equals(target.name())
-                  && one.id().startsWith(PREFIX)
-                  && place(one.location()).equals(place(location)));
+      others.removeIf(one ->
+          one.resource().equals(target.name())
+              && one.id().startsWith(PREFIX)
+              && place(one.location()).equals(place(location)));
     }
     requireRoom(others.size());
     edit.update(config -> config.withConstraints(others));

@@ -85,11 +85,10 @@ final class ConstraintList implements Callable<Integer> {
     names.add(target.name());
     String group = target.whole(view).name();
     return all.stream()
-        .filter(
-            one ->
-                InstanceName.isOfAny(one.resource(), names)
-                    || group.equals(one.resource())
-                    || one.others().stream().anyMatch(names::contains))
+        .filter(one ->
+            InstanceName.isOfAny(one.resource(), names)
+                || group.equals(one.resource())
+                || one.others().stream().anyMatch(names::contains))
         .toList();
   }
 }

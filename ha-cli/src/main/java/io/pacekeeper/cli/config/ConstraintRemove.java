@@ -96,14 +96,13 @@ final class ConstraintRemove implements Callable<Integer> {
     SortedMap<String, SortedMap<String, String>> overrides = new TreeMap<>();
     config
         .overrides()
-        .forEach(
-            (resource, settings) -> {
-              SortedMap<String, String> left = new TreeMap<>(settings);
-              ids.forEach(id -> left.remove(AddedConstraint.PREFIX + id));
-              if (!left.isEmpty()) {
-                overrides.put(resource, left);
-              }
-            });
+        .forEach((resource, settings) -> {
+          SortedMap<String, String> left = new TreeMap<>(settings);
+          ids.forEach(id -> left.remove(AddedConstraint.PREFIX + id));
+          if (!left.isEmpty()) {
+            overrides.put(resource, left);
+          }
+        });
     return config.withConstraints(locations).withOverrides(overrides);
   }
 }

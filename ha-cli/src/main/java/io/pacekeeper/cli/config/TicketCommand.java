@@ -58,14 +58,13 @@ public final class TicketCommand extends CommandGroup {
         SortedMap<String, List<String>> known = Tickets.known(view.cib());
         PrintWriter out = spec.commandLine().getOut();
         out.println(known.isEmpty() ? "no resource needs a ticket" : "Tickets:");
-        known.forEach(
-            (ticket, resources) ->
-                out.println(
-                    "  %s: %s, needed by %s"
-                        .formatted(
-                            ticket,
-                            SetTicket.word(config.tickets().get(ticket)),
-                            resources.isEmpty() ? "no resource" : String.join(", ", resources))));
+        known.forEach((ticket, resources) ->
+            out.println(
+                "  %s: %s, needed by %s"
+                    .formatted(
+                        ticket,
+                        SetTicket.word(config.tickets().get(ticket)),
+                        resources.isEmpty() ? "no resource" : String.join(", ", resources))));
       }
       return ExitStatus.DONE;
     }

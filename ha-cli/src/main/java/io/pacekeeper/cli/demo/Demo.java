@@ -288,13 +288,12 @@ public final class Demo {
 
   private List<ServiceMove> moves(Map<String, Stay> before) {
     List<ServiceMove> moves = new ArrayList<>();
-    before.forEach(
-        (service, stay) -> {
-          @Nullable ServiceMove move = ServiceMove.after(service, stay, cluster.stays(service));
-          if (move != null) {
-            moves.add(move);
-          }
-        });
+    before.forEach((service, stay) -> {
+      @Nullable ServiceMove move = ServiceMove.after(service, stay, cluster.stays(service));
+      if (move != null) {
+        moves.add(move);
+      }
+    });
     return moves;
   }
 

@@ -11,11 +11,10 @@ final class NodeTable {
 
   static List<String> lines(ClusterStatus status, List<ServiceMove> moves) {
     return status.nodes().stream()
-        .map(
-            node ->
-                "  %s  %-15s  %s"
-                    .formatted(node.name(), node.state(), services(status, node.name(), moves))
-                    .stripTrailing())
+        .map(node ->
+            "  %s  %-15s  %s"
+                .formatted(node.name(), node.state(), services(status, node.name(), moves))
+                .stripTrailing())
         .toList();
   }
 

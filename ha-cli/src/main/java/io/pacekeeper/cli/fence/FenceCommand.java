@@ -167,38 +167,36 @@ public final class FenceCommand extends CommandGroup {
       }
       history
           .attempts()
-          .forEach(
-              attempt ->
-                  add(
-                      lines,
-                      attempt.at(),
-                      "%s  %s: %s by %s %s: %s"
-                          .formatted(
-                              attempt.at(),
-                              node,
-                              DisplayText.word(attempt.action()),
-                              attempt.source(),
-                              DisplayText.word(attempt.outcome()),
-                              attempt.detail())));
+          .forEach(attempt ->
+              add(
+                  lines,
+                  attempt.at(),
+                  "%s  %s: %s by %s %s: %s"
+                      .formatted(
+                          attempt.at(),
+                          node,
+                          DisplayText.word(attempt.action()),
+                          attempt.source(),
+                          DisplayText.word(attempt.outcome()),
+                          attempt.detail())));
       history
           .confirmations()
-          .forEach(
-              confirmation ->
-                  add(
-                      lines,
-                      confirmation.at(),
-                      "%s  %s: %s, incarnation %s, reported by %s%s"
-                          .formatted(
-                              confirmation.at(),
-                              node,
-                              confirmation.means() == FencingDocument.Means.LEASE
-                                  ? "lost its lease"
-                                  : "confirmed dead by " + DisplayText.word(confirmation.means()),
-                              confirmation.incarnation(),
-                              confirmation.by(),
-                              confirmation.detail().isEmpty()
-                                  ? ""
-                                  : " (" + confirmation.detail() + ")")));
+          .forEach(confirmation ->
+              add(
+                  lines,
+                  confirmation.at(),
+                  "%s  %s: %s, incarnation %s, reported by %s%s"
+                      .formatted(
+                          confirmation.at(),
+                          node,
+                          confirmation.means() == FencingDocument.Means.LEASE
+                              ? "lost its lease"
+                              : "confirmed dead by " + DisplayText.word(confirmation.means()),
+                          confirmation.incarnation(),
+                          confirmation.by(),
+                          confirmation.detail().isEmpty()
+                              ? ""
+                              : " (" + confirmation.detail() + ")")));
       FencingDocument.Request open = history.request();
       if (open != null) {
         add(

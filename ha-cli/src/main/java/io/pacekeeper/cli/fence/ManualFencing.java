@@ -248,11 +248,10 @@ final class ManualFencing {
   private void requireOthers(List<Stored> documents) {
     boolean alone =
         documents.stream()
-            .noneMatch(
-                stored ->
-                    stored.key().kind() == DocumentKey.Kind.MEMBER
-                        && !stored.key().node().equals(node)
-                        && holdsLease(documents, stored.key().node()));
+            .noneMatch(stored ->
+                stored.key().kind() == DocumentKey.Kind.MEMBER
+                    && !stored.key().node().equals(node)
+                    && holdsLease(documents, stored.key().node()));
     if (alone) {
       throw new HaException("no other node takes part in the cluster that could fence " + node);
     }

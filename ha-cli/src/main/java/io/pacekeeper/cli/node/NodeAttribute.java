@@ -31,11 +31,10 @@ final class NodeAttribute extends NodeSettings<String> {
     if (name.isBlank() || name.contains(" ")) {
       throw new HaException("invalid attribute name '" + name + "': it must not contain spaces");
     }
-    return CommandInput.checked(
-        () -> {
-          NodeHealth.requirePossible(name, value.isEmpty() ? "green" : value);
-          return value;
-        });
+    return CommandInput.checked(() -> {
+      NodeHealth.requirePossible(name, value.isEmpty() ? "green" : value);
+      return value;
+    });
   }
 
   @Override

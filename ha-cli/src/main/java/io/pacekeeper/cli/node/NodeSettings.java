@@ -91,15 +91,14 @@ abstract class NodeSettings<V> implements Callable<Integer> {
         NodeDocument.EMPTY,
         before -> {
           SortedMap<String, V> after = new TreeMap<>(values(before));
-          wanted.forEach(
-              (key, value) -> {
-                V parsed = parse(key, value);
-                if (value.isEmpty()) {
-                  after.remove(key);
-                } else {
-                  after.put(key, parsed);
-                }
-              });
+          wanted.forEach((key, value) -> {
+            V parsed = parse(key, value);
+            if (value.isEmpty()) {
+              after.remove(key);
+            } else {
+              after.put(key, parsed);
+            }
+          });
           if (after.size() > MAX_VALUES) {
             throw new HaException("a node can have at most %s %s set".formatted(MAX_VALUES, kind));
           }

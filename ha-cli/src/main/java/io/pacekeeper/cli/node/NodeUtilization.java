@@ -27,16 +27,15 @@ final class NodeUtilization extends NodeSettings<Integer> {
 
   @Override
   Integer parse(String name, String value) {
-    return CommandInput.checked(
-        () -> {
-          try {
-            int amount = value.isEmpty() ? 0 : AttributeValue.number(value);
-            return ResourceNeeds.requireAmount(name, amount);
-          } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                "invalid value %s=%s: %s".formatted(name, value, e.getMessage()), e);
-          }
-        });
+    return CommandInput.checked(() -> {
+      try {
+        int amount = value.isEmpty() ? 0 : AttributeValue.number(value);
+        return ResourceNeeds.requireAmount(name, amount);
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(
+            "invalid value %s=%s: %s".formatted(name, value, e.getMessage()), e);
+      }
+    });
   }
 
   @Override
@@ -58,10 +57,8 @@ final class NodeUtilization extends NodeSettings<Integer> {
         status
             .details()
             .capacity()
-            .forEach(
-                (name, amount) ->
-                    out.println(
-                        "    %s=%s (%s used)".formatted(name, amount.total(), amount.taken())));
+            .forEach((name, amount) ->
+                out.println("    %s=%s (%s used)".formatted(name, amount.total(), amount.taken())));
       }
     }
     if (!view.cib().options().placement().countsCapacity()) {

@@ -111,12 +111,11 @@ public final class PcsWait {
       int status = new CommandLine.RunLast().execute(parsed);
       return status != ExitStatus.DONE
           ? status
-          : runner.run(
-              (view, caller) ->
-                  saying(view, resource)
-                      .awaiting(
-                          goal(resource, caller.stepTimeout()),
-                          LingeringRuns.awaitStopped(caller.stepTimeout())));
+          : runner.run((view, caller) ->
+              saying(view, resource)
+                  .awaiting(
+                      goal(resource, caller.stepTimeout()),
+                      LingeringRuns.awaitStopped(caller.stepTimeout())));
     } catch (HaException e) {
       throw new CommandLine.ExecutionException(command.commandLine(), "the wait has failed", e);
     }

@@ -167,9 +167,8 @@ public final class PcsWords {
         throw new IllegalArgumentException(sides[1]);
       }
       return Stream.of(sides[1].split("; ", -1))
-          .map(
-              command ->
-                  Stream.of(command.split(" ", -1)).map(word -> names.getOrDefault(word, word)))
+          .map(command ->
+              Stream.of(command.split(" ", -1)).map(word -> names.getOrDefault(word, word)))
           .map(command -> Stream.concat(command, rest.stream()).toList())
           .toList();
     }
@@ -203,10 +202,9 @@ public final class PcsWords {
     Map<String, String> spellings =
         ARGUMENTS.getOrDefault(String.join(" ", command.stream().limit(2).toList()), Map.of());
     return command.stream()
-        .map(
-            word -> {
-              String name = word.contains("=") ? word.substring(0, word.indexOf('=') + 1) : word;
-              return spellings.getOrDefault(name, name) + word.substring(name.length());
-            });
+        .map(word -> {
+          String name = word.contains("=") ? word.substring(0, word.indexOf('=') + 1) : word;
+          return spellings.getOrDefault(name, name) + word.substring(name.length());
+        });
   }
 }

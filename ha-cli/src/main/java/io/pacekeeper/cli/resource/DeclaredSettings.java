@@ -68,15 +68,14 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
     Map<String, String> absent = MetaAttribute.defaults();
     List<Setting> attributes = new ArrayList<>();
     attributes(effective)
-        .forEach(
-            (name, value) -> {
-              String source = value.equals(before.get(name)) ? CODE : REQUEST;
-              source =
-                  overrides.containsKey(name) && !isRequested(name, value, overrides)
-                      ? ADMINISTRATOR
-                      : source;
-              attributes.add(new Setting(name, value, source, value.equals(absent.get(name))));
-            });
+        .forEach((name, value) -> {
+          String source = value.equals(before.get(name)) ? CODE : REQUEST;
+          source =
+              overrides.containsKey(name) && !isRequested(name, value, overrides)
+                  ? ADMINISTRATOR
+                  : source;
+          attributes.add(new Setting(name, value, source, value.equals(absent.get(name))));
+        });
     return new DeclaredSettings(attributes, operations(effective, overrides));
   }
 
@@ -93,9 +92,8 @@ record DeclaredSettings(List<Setting> attributes, List<Operation> operations) {
   private static Map<String, String> attributes(ResourceDefinition of) {
     Map<String, String> all = new LinkedHashMap<>();
     MetaAttribute.valuesOf(of)
-        .forEach(
-            (name, value) ->
-                all.put(of.isSharded() && name.equals("clone-max") ? "shards" : name, value));
+        .forEach((name, value) ->
+            all.put(of.isSharded() && name.equals("clone-max") ? "shards" : name, value));
     of.needs()
         .utilization()
         .forEach((name, amount) -> all.put("utilization." + name, String.valueOf(amount)));

@@ -40,21 +40,19 @@ record FencingConfig(String kind, String id, String application, Map<String, Set
     List<FencingConfig> all = new ArrayList<>();
     config
         .applications()
-        .forEach(
-            (application, declared) -> {
-              for (FencingDeviceDefinition device : declared.fencing().devices().values()) {
-                all.add(
-                    new FencingConfig(
-                        "device", device.id(), application, settings(config, device)));
-              }
-              for (FencingTopology topology : declared.fencing().topologies()) {
-                Map<String, Setting> levels = new LinkedHashMap<>();
-                for (List<String> level : topology.levels()) {
-                  levels.put("level-" + (levels.size() + 1), new Setting(String.join(",", level)));
-                }
-                all.add(new FencingConfig("topology", topology.target(), application, levels));
-              }
-            });
+        .forEach((application, declared) -> {
+          for (FencingDeviceDefinition device : declared.fencing().devices().values()) {
+            all.add(
+                new FencingConfig("device", device.id(), application, settings(config, device)));
+          }
+          for (FencingTopology topology : declared.fencing().topologies()) {
+            Map<String, Setting> levels = new LinkedHashMap<>();
+            for (List<String> level : topology.levels()) {
+              levels.put("level-" + (levels.size() + 1), new Setting(String.join(",", level)));
+            }
+            all.add(new FencingConfig("topology", topology.target(), application, levels));
+          }
+        });
     return all;
   }
 
@@ -78,9 +76,8 @@ record FencingConfig(String kind, String id, String application, Map<String, Set
     settings.put("delay-base", new Setting(AttributeValue.durationOf(device.delayBase())));
     device
         .delays()
-        .forEach(
-            (node, delay) ->
-                settings.put("delay-base." + node, new Setting(AttributeValue.durationOf(delay))));
+        .forEach((node, delay) ->
+            settings.put("delay-base." + node, new Setting(AttributeValue.durationOf(delay))));
     settings.put("delay-max", new Setting(AttributeValue.durationOf(device.delayMax())));
     settings.put(
         "monitor-interval", new Setting(AttributeValue.durationOf(device.monitorInterval())));
@@ -97,20 +94,17 @@ record FencingConfig(String kind, String id, String application, Map<String, Set
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("kind", kind).put("id", id).put("application", application);
     ArrayNode all = json.putArray("settings");
-    settings.forEach(
-        (name, setting) -> {
-          boolean inherited = setting.property() != null;
-          all.addObject()
-              .put("name", name)
-              .put("value", setting.value())
-              .put(
-                  "source",
-                  inherited
-                      ? "property"
-                      : application.equals(ConfigDocument.ADMINISTRATOR)
-                          ? "administrator"
-                          : "code");
-        });
+    settings.forEach((name, setting) -> {
+      boolean inherited = setting.property() != null;
+      all.addObject()
+          .put("name", name)
+          .put("value", setting.value())
+          .put(
+              "source",
+              inherited
+                  ? "property"
+                  : application.equals(ConfigDocument.ADMINISTRATOR) ? "administrator" : "code");
+    });
     return json;
   }
 

@@ -78,11 +78,9 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
                   view.status(), view.cib().resources(), () -> client.store().checkpoints(job))
               .stream()
               .findFirst()
-              .orElseThrow(
-                  () ->
-                      new HaException(
-                          "%s has not started yet: pk resource explain %1$s says why"
-                              .formatted(job)));
+              .orElseThrow(() ->
+                  new HaException(
+                      "%s has not started yet: pk resource explain %1$s says why".formatted(job)));
       JobStatus status = history.job().status();
       if (status == null) {
         throw new HaException(

@@ -134,15 +134,14 @@ final class ResourceConfig implements Callable<Integer> {
       for (Operation one : settings.operations()) {
         List<String> limits = new ArrayList<>();
         one.limits()
-            .forEach(
-                (name, value) ->
-                    limits.add(
-                        name
-                            + "="
-                            + value
-                            + (one.overridden().contains(name)
-                                ? mark(DeclaredSettings.ADMINISTRATOR)
-                                : "")));
+            .forEach((name, value) ->
+                limits.add(
+                    name
+                        + "="
+                        + value
+                        + (one.overridden().contains(name)
+                            ? mark(DeclaredSettings.ADMINISTRATOR)
+                            : "")));
         out.println("%s  %s: %s".formatted(indent, one.name(), String.join(" ", limits)));
       }
     }

@@ -129,13 +129,12 @@ final class ResourceDelete implements Callable<Integer> {
    */
   private static boolean isEnded(ClusterView view, String id) {
     return Activities.of(view, id).stream()
-        .allMatch(
-            activity -> {
-              NodeState node = view.cib().nodes().get(activity.node());
-              return activity.phase() == Phase.UNKNOWN
-                  && node != null
-                  && FailedProbes.find(node.resources(), id) != null;
-            });
+        .allMatch(activity -> {
+          NodeState node = view.cib().nodes().get(activity.node());
+          return activity.phase() == Phase.UNKNOWN
+              && node != null
+              && FailedProbes.find(node.resources(), id) != null;
+        });
   }
 
   /**

@@ -62,9 +62,8 @@ final class ResourceFailcount implements Callable<Integer> {
   private Stream<String> lines(ResourceStatus status) {
     return status.failcounts().entrySet().stream()
         .filter(count -> node == null || node.equals(count.getKey()))
-        .map(
-            count ->
-                "  %s on %s: %s"
-                    .formatted(status.id(), count.getKey(), Score.format(count.getValue())));
+        .map(count ->
+            "  %s on %s: %s"
+                .formatted(status.id(), count.getKey(), Score.format(count.getValue())));
   }
 }

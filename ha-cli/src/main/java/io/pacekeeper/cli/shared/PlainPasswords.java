@@ -80,12 +80,11 @@ public final class PlainPasswords {
     Map<String, String> shown = agent.masked().parameters();
     agent
         .parameters()
-        .forEach(
-            (name, value) -> {
-              if (!value.isEmpty() && !name.endsWith(FROM_FILE) && !value.equals(shown.get(name))) {
-                passwords.add(new Password(owner, name, value));
-              }
-            });
+        .forEach((name, value) -> {
+          if (!value.isEmpty() && !name.endsWith(FROM_FILE) && !value.equals(shown.get(name))) {
+            passwords.add(new Password(owner, name, value));
+          }
+        });
   }
 
   public boolean isEmpty() {

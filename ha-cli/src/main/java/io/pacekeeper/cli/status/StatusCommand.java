@@ -129,9 +129,8 @@ public final class StatusCommand implements Callable<Integer> {
       ZoneId zone = ZoneId.systemDefault();
       status
           .diagnosis()
-          .ifPresent(
-              found ->
-                  text.append("%s%n%s%n%n".formatted(found.causeText(zone), found.remedyText())));
+          .ifPresent(found ->
+              text.append("%s%n%s%n%n".formatted(found.causeText(zone), found.remedyText())));
       text.append("Cluster name: ").append(cluster).append(System.lineSeparator());
       text.append(status.toText(zone));
     }

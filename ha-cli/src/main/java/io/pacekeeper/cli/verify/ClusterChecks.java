@@ -168,13 +168,12 @@ final class ClusterChecks {
   private List<Finding> missingNodes(FencingSetup setup) {
     return NodeReferences.of(view.cib().resources().values(), setup).entrySet().stream()
         .filter(named -> !view.cib().nodes().containsKey(named.getKey()))
-        .map(
-            named ->
-                manual(
-                        "node-names",
-                        named.getValue() + " names a node that the cluster does not have",
-                        "correct the name, or start that node")
-                    .about(named.getKey()))
+        .map(named ->
+            manual(
+                    "node-names",
+                    named.getValue() + " names a node that the cluster does not have",
+                    "correct the name, or start that node")
+                .about(named.getKey()))
         .toList();
   }
 
@@ -340,12 +339,11 @@ final class ClusterChecks {
     return Optional.ofNullable(device.agent())
         .flatMap(agent -> UnreliableAgents.reason(agent.name()))
         .or(reported::findFirst)
-        .map(
-            reason ->
-                problem(
-                    "fencing-devices",
-                    DeviceCheck.unreliable(device.id(), reason),
-                    DeviceCheck.REPLACE));
+        .map(reason ->
+            problem(
+                "fencing-devices",
+                DeviceCheck.unreliable(device.id(), reason),
+                DeviceCheck.REPLACE));
   }
 
   private static Finding device(

@@ -42,10 +42,9 @@ final class PeerChecks {
     String limit = Durations.format(witnesses.limit());
     boolean apart =
         members.stream()
-            .anyMatch(
-                other ->
-                    witnesses.listed().containsKey(other.name())
-                        && !other.document().sharesMachineWith(member.document()));
+            .anyMatch(other ->
+                witnesses.listed().containsKey(other.name())
+                    && !other.document().sharesMachineWith(member.document()));
     return apart
         ? ok(CHECK, "its witnesses answer, and keep its lease for up to " + limit)
         : problem(

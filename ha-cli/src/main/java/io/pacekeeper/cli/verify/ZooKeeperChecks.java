@@ -77,16 +77,12 @@ final class ZooKeeperChecks {
     this.voters = settings.isEmpty() ? voters(answers.membership().text()) : new TreeMap<>();
     // In a container, a server names itself by the wildcard address.
     for (SortedMap<Long, String> named : settings) {
-      named.forEach(
-          (id, host) ->
-              voters.merge(
-                  id, host, (one, other) -> WILDCARD.matcher(one).matches() ? other : one));
+      named.forEach((id, host) ->
+          voters.merge(id, host, (one, other) -> WILDCARD.matcher(one).matches() ? other : one));
     }
-    settings.forEach(
-        named ->
-            named.replaceAll(
-                (id, host) ->
-                    WILDCARD.matcher(host).matches() ? voters.getOrDefault(id, host) : host));
+    settings.forEach(named ->
+        named.replaceAll(
+            (id, host) -> WILDCARD.matcher(host).matches() ? voters.getOrDefault(id, host) : host));
     this.memberships = settings.stream().distinct().toList();
   }
 

@@ -456,11 +456,10 @@ class AccessCommandTest {
       pk(old, "access", "grant", "node", "shop2", "--password-file", next);
       await()
           .atMost(Duration.ofMinutes(1))
-          .untilAsserted(
-              () ->
-                  assertThat(pk(old, "status").out())
-                      .contains("online")
-                      .doesNotContainIgnoringCase("unclean"));
+          .untilAsserted(() ->
+              assertThat(pk(old, "status").out())
+                  .contains("online")
+                  .doesNotContainIgnoringCase("unclean"));
     }
   }
 

@@ -199,10 +199,9 @@ class OpenClusterCommandsTest {
 
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(pk("status --credentials-file " + secret).out())
-                      .containsPattern("node1 +online"));
+          .untilAsserted(() ->
+              assertThat(pk("status --credentials-file " + secret).out())
+                  .containsPattern("node1 +online"));
     }
   }
 

@@ -138,13 +138,12 @@ class FirstLinesTest {
   @Test
   void manyIdleServicesDoNotHideTheCauseOfAnOutage() {
     AtomicInteger number = new AtomicInteger();
-    cluster.start(
-        node -> {
-          node.resource(service("ledger").build());
-          for (int idle = number.incrementAndGet() == 3 ? 10 : 0; idle > 0; idle--) {
-            node.resource(service("extra" + idle).build());
-          }
-        });
+    cluster.start(node -> {
+      node.resource(service("ledger").build());
+      for (int idle = number.incrementAndGet() == 3 ? 10 : 0; idle > 0; idle--) {
+        node.resource(service("extra" + idle).build());
+      }
+    });
     pass(70);
     pk("resource ban ledger node1");
     pk("resource ban ledger node2");

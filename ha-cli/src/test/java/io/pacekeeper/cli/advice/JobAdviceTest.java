@@ -102,10 +102,9 @@ class JobAdviceTest extends AdviceFixture {
                 done("job history billing"),
                 alert("PacekeeperJobOpen", "billing"),
                 alert("PacekeeperJobFailed", "billing")))
-        .allSatisfy(
-            text ->
-                assertThat(text.split("pk job run", 2)[0])
-                    .contains("attempt may have done some or all of the work"));
+        .allSatisfy(text ->
+            assertThat(text.split("pk job run", 2)[0])
+                .contains("attempt may have done some or all of the work"));
     follow("pk job run", status());
   }
 
@@ -309,8 +308,7 @@ class JobAdviceTest extends AdviceFixture {
 
     // On the thread of the test, leave() would let the time pass until the node has left.
     HaNode node = cluster.node(home);
-    var _ =
-        node.activation("billing").orElseThrow().timer().schedule(Duration.ZERO, node::leave);
+    var _ = node.activation("billing").orElseThrow().timer().schedule(Duration.ZERO, node::leave);
     settle();
 
     assertThat(status().lines().limit(2))

@@ -87,13 +87,12 @@ class MoveAdviceTest extends AdviceFixture {
   @ParameterizedTest
   @CsvSource({"false, 0", "false, 20", "true, 0", "true, 20"})
   void theStatusNamesTheMoveOfTheHealthyNeighbour(boolean grouped, int seconds) {
-    startThree(
-        node ->
-            grouped
-                ? List.of(service("ledger").group("g", 1), checked("mailer", node).group("g", 2))
-                : List.of(
-                    service("ledger"),
-                    checked("mailer", node).colocate("ledger", Score.INFINITY).after("ledger")));
+    startThree(node ->
+        grouped
+            ? List.of(service("ledger").group("g", 1), checked("mailer", node).group("g", 2))
+            : List.of(
+                service("ledger"),
+                checked("mailer", node).colocate("ledger", Score.INFINITY).after("ledger")));
     String sick = useUpTheTurnsOf("mailer");
     cluster.advance(ofSeconds(seconds));
 
@@ -107,12 +106,11 @@ class MoveAdviceTest extends AdviceFixture {
 
   @Test
   void forAFollowerOfThePrimarysAddressItNamesTheMoveOfTheAddress() {
-    startThree(
-        node ->
-            List.of(
-                service("address"),
-                besideAddress(db(node)),
-                checked("mailer", node).colocate("address", Score.INFINITY)));
+    startThree(node ->
+        List.of(
+            service("address"),
+            besideAddress(db(node)),
+            checked("mailer", node).colocate("address", Score.INFINITY)));
     failing.add("mailer on node1");
     cluster.advance(ofMinutes(2));
 
@@ -127,10 +125,8 @@ class MoveAdviceTest extends AdviceFixture {
   @ParameterizedTest
   @CsvSource({"0", "20"})
   void forWhatThePrimaryNeedsItNamesTheMoveOfThatService(int seconds) {
-    startThree(
-        node ->
-            List.of(
-                checked("address", node), besideAddress(service("db").promotable(clone -> {}))));
+    startThree(node ->
+        List.of(checked("address", node), besideAddress(service("db").promotable(clone -> {}))));
     String sick = useUpTheTurnsOf("address");
     cluster.advance(ofSeconds(seconds));
 
@@ -158,12 +154,11 @@ class MoveAdviceTest extends AdviceFixture {
 
   @Test
   void aMoveThatTakesThePrimaryToAWorseCopyNamesItsRisk() {
-    startThree(
-        node ->
-            List.of(
-                service("address"),
-                besideAddress(db(node)),
-                checked("mailer", node).colocate("address", Score.INFINITY).avoids("node2")));
+    startThree(node ->
+        List.of(
+            service("address"),
+            besideAddress(db(node)),
+            checked("mailer", node).colocate("address", Score.INFINITY).avoids("node2")));
     failing.add("mailer on node1");
     cluster.advance(ofMinutes(2));
 
@@ -177,12 +172,11 @@ class MoveAdviceTest extends AdviceFixture {
   @CsvSource({"0", "20"})
   void forAServiceThatMustStayApartItNamesAnExchange(int seconds) {
     Iterator<String> names = NODES.iterator();
-    cluster.start(
-        node -> {
-          String name = names.next();
-          node.resource(service("ledger").build());
-          node.resource(checked("mailer", name).colocate("ledger", -Score.INFINITY).build());
-        });
+    cluster.start(node -> {
+      String name = names.next();
+      node.resource(service("ledger").build());
+      node.resource(checked("mailer", name).colocate("ledger", -Score.INFINITY).build());
+    });
     String sick = useUpTheTurnsOf("mailer");
     cluster.advance(ofSeconds(seconds));
 
@@ -197,9 +191,8 @@ class MoveAdviceTest extends AdviceFixture {
   @ParameterizedTest
   @CsvSource({"false, 100", "false, 120", "true, 100", "true, 120"})
   void ifTheBestCopiesStaySickItNamesTheSwitchoverAndItsRisk(boolean withAddress, int seconds) {
-    startThree(
-        node ->
-            withAddress ? List.of(service("address"), besideAddress(db(node))) : List.of(db(node)));
+    startThree(node ->
+        withAddress ? List.of(service("address"), besideAddress(db(node))) : List.of(db(node)));
     failing.addAll(List.of("db on node1", "db on node2"));
     cluster.advance(ofSeconds(seconds));
 

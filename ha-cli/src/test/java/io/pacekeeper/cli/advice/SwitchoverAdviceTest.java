@@ -107,9 +107,8 @@ class SwitchoverAdviceTest extends AdviceFixture {
   void thePrimaryStaysWhateverTheScoresAreAndTheBestReplicaIsAdvised() {
     start(node -> List.of(db(), besidePrimary(ledger(node))));
     Map.of("node1", 300, "node2", 100, "node3", 200)
-        .forEach(
-            (node, score) ->
-                cluster.node(node).activation("db").orElseThrow().promotionScore(score));
+        .forEach((node, score) ->
+            cluster.node(node).activation("db").orElseThrow().promotionScore(score));
     letTheLedgerFail("monitor on node1");
 
     assertAdvisedForAMinute("node3");
@@ -179,15 +178,14 @@ class SwitchoverAdviceTest extends AdviceFixture {
 
   @Test
   void theServiceMayBePromotableItself() {
-    start(
-        node ->
-            List.of(
-                db(),
-                service("ledger")
-                    .promotable(clone -> {})
-                    .monitor(ofSeconds(2), ofSeconds(5), OnFail.RESTART, Role.PROMOTED)
-                    .migrationThreshold(1)
-                    .colocate("db", Score.INFINITY, Role.PROMOTED, Role.PROMOTED)));
+    start(node ->
+        List.of(
+            db(),
+            service("ledger")
+                .promotable(clone -> {})
+                .monitor(ofSeconds(2), ofSeconds(5), OnFail.RESTART, Role.PROMOTED)
+                .migrationThreshold(1)
+                .colocate("db", Score.INFINITY, Role.PROMOTED, Role.PROMOTED)));
     cluster.failMonitor("ledger", cluster.awaitPrimary("ledger"));
     cluster.advance(ofMinutes(1));
 

@@ -226,11 +226,10 @@ class AgentCommandsTest {
   void aWrongValueIsShownAndEndsNoNode() throws Exception {
     done("resource create wrong ocf:pacemaker:Dummy state=/nonexistent/x");
 
-    eventually(
-        () ->
-            assertThat(nodes.get(0).status().failures())
-                .hasSize(2)
-                .allMatch(failure -> failure.reason().contains("/nonexistent/x")));
+    eventually(() ->
+        assertThat(nodes.get(0).status().failures())
+            .hasSize(2)
+            .allMatch(failure -> failure.reason().contains("/nonexistent/x")));
     done("resource update wrong state=");
     eventually(() -> assertThat(token("wrong")).isPositive());
     done("resource delete wrong");
@@ -278,9 +277,8 @@ class AgentCommandsTest {
     done("fence device create broken fence_absent --force");
     done("fence device level node1 power broken");
 
-    eventually(
-        () ->
-            assertThat(events).anyMatch(event -> event.contains("fence_absent is not installed")));
+    eventually(() ->
+        assertThat(events).anyMatch(event -> event.contains("fence_absent is not installed")));
     String refusal = pk("fence device delete power").err();
     assertThat(refusal).contains("is in a level of node1");
     follow("pk fence device level", refusal);
@@ -294,10 +292,9 @@ class AgentCommandsTest {
     done("fence device create fixed fence_dummy --force status_file=" + folder.resolve("fixed"));
     done("fence device create ping fence_heuristics_ping ping_targets=127.0.0.1");
 
-    eventually(
-        () ->
-            assertThat(pk("status").out())
-                .contains("fixed always switches the same host", "ping switches nothing"));
+    eventually(() ->
+        assertThat(pk("status").out())
+            .contains("fixed always switches the same host", "ping switches nothing"));
     assertThat(pk("fence device level node1 ping").err()).contains("cannot switch a host off");
     done("fence device delete fixed");
     done("fence device delete ping");
@@ -353,13 +350,12 @@ class AgentCommandsTest {
       eventually(() -> assertThat(pk("status").out()).contains("stale is blocked"));
       done("resource meta stale is-managed=true");
 
-      eventually(
-          () ->
-              assertThat(pk("status").out())
-                  .contains(
-                      "stale runs on %s with its old parameters".formatted(here),
-                      "blocked by its failed probe on " + other)
-                  .doesNotContain("FAILED", "is not active"));
+      eventually(() ->
+          assertThat(pk("status").out())
+              .contains(
+                  "stale runs on %s with its old parameters".formatted(here),
+                  "blocked by its failed probe on " + other)
+              .doesNotContain("FAILED", "is not active"));
       done("resource update stale state@file=");
       eventually(() -> assertThat(token("stale")).isGreaterThan(token));
       eventually(() -> assertThat(pk("status").out()).doesNotContain("old parameters"));
@@ -516,10 +512,8 @@ host run | anyone who reaches ZooKeeper
         "status_file=" + folder.resolve("both"),
         "--force");
 
-    eventually(
-        () ->
-            assertThat(pk("verify --json").out())
-                .doesNotContain("no device can switch its host off"));
+    eventually(() ->
+        assertThat(pk("verify --json").out()).doesNotContain("no device can switch its host off"));
     done("fence device delete both");
   }
 
@@ -534,11 +528,10 @@ host run | anyone who reaches ZooKeeper
 
     follow("pk resource debug", pk("status").out(), "node2");
 
-    eventually(
-        () ->
-            assertThat(pk("status").out())
-                .containsPattern("twin +Started node1")
-                .doesNotContain("multiple-active"));
+    eventually(() ->
+        assertThat(pk("status").out())
+            .containsPattern("twin +Started node1")
+            .doesNotContain("multiple-active"));
     done("resource delete twin");
   }
 

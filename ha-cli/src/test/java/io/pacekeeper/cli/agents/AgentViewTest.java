@@ -72,20 +72,18 @@ class AgentViewTest {
   private static List<String> comparable(List<String> lines) {
     List<String> all = new ArrayList<>();
     RecordedAction.byEvent(lines)
-        .forEach(
-            (event, actions) -> {
-              boolean other = OTHER_NOTIFICATIONS.contains(event);
-              for (int i = 0; i < actions.size(); i++) {
-                RecordedAction action = actions.get(i);
-                boolean extra = i + 1 < actions.size() && isExtra(action, actions.get(i + 1));
-                if (!extra
-                    && !(other && action.name().matches("post-.*|pre-(demote|stop|start)"))) {
-                  all.add(
-                      "%s: %s %s %s"
-                          .formatted(event, action.host(), action.name(), facts(action, other)));
-                }
-              }
-            });
+        .forEach((event, actions) -> {
+          boolean other = OTHER_NOTIFICATIONS.contains(event);
+          for (int i = 0; i < actions.size(); i++) {
+            RecordedAction action = actions.get(i);
+            boolean extra = i + 1 < actions.size() && isExtra(action, actions.get(i + 1));
+            if (!extra && !(other && action.name().matches("post-.*|pre-(demote|stop|start)"))) {
+              all.add(
+                  "%s: %s %s %s"
+                      .formatted(event, action.host(), action.name(), facts(action, other)));
+            }
+          }
+        });
     // Pacemaker also restarts the former primary, which has not failed.
     all.removeIf(line -> line.matches("failed promotion: host2 (stop|start) .*"));
     return all;

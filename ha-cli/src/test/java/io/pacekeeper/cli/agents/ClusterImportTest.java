@@ -218,17 +218,14 @@ score='1' | expression attribute='zone' operation='eq' value='far west' | not on
     imported
         .config()
         .overrides()
-        .forEach(
-            (holder, all) ->
-                all.forEach(
-                    (name, value) -> {
-                      if (ExtendedConstraint.orNull(name, value) instanceof RuleLocation one) {
-                        rules.add(
-                            "%s %s %s %s"
-                                .formatted(
-                                    holder, one.role(), one.score(), RuleText.format(one.rule())));
-                      }
-                    }));
+        .forEach((holder, all) ->
+            all.forEach((name, value) -> {
+              if (ExtendedConstraint.orNull(name, value) instanceof RuleLocation one) {
+                rules.add(
+                    "%s %s %s %s"
+                        .formatted(holder, one.role(), one.score(), RuleText.format(one.rule())));
+              }
+            }));
     return rules;
   }
 

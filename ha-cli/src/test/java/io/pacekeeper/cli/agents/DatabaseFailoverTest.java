@@ -62,13 +62,13 @@ class DatabaseFailoverTest {
     lab.on(
         "host1",
         """
-    set -e
-    mkdir /run/disk; mount %s /run/disk; chown postgres /run/disk
-    runuser -u postgres -- %s/initdb --no-sync --no-locale /run/disk/data
-    echo "listen_addresses = '*'" >>/run/disk/data/postgresql.conf
-    echo "host all all samenet trust" >>/run/disk/data/pg_hba.conf
-    umount /run/disk
-    """
+        set -e
+        mkdir /run/disk; mount %s /run/disk; chown postgres /run/disk
+        runuser -u postgres -- %s/initdb --no-sync --no-locale /run/disk/data
+        echo "listen_addresses = '*'" >>/run/disk/data/postgresql.conf
+        echo "host all all samenet trust" >>/run/disk/data/pg_hba.conf
+        umount /run/disk
+        """
             .formatted(disk, bin));
     lab.awaitNodes(HostLab.HOSTS);
     lab.pk("fence device create power fence_lab --force lab=" + lab.file(""));

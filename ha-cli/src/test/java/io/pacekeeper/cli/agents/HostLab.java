@@ -182,15 +182,13 @@ final class HostLab implements AutoCloseable {
 
   /** Waits until these hosts are online, and the companions of their newest JVMs are ready. */
   void awaitNodes(List<String> names) {
-    eventually(
-        () -> {
-          for (String host : names) {
-            assertThat(log(host).substring(log(host).lastIndexOf("==== ")))
-                .contains("ready to write");
-          }
-          assertThat(pk("status").replaceAll(" +", " "))
-              .contains(names.stream().map(host -> host + " online").toList());
-        });
+    eventually(() -> {
+      for (String host : names) {
+        assertThat(log(host).substring(log(host).lastIndexOf("==== "))).contains("ready to write");
+      }
+      assertThat(pk("status").replaceAll(" +", " "))
+          .contains(names.stream().map(host -> host + " online").toList());
+    });
   }
 
   /** Waits until the lease of each host lists all others. */
@@ -198,12 +196,11 @@ final class HostLab implements AutoCloseable {
     try (ZooKeeperClusterClient client =
         ZooKeeperClusterClient.builder(servers()).cluster("lab").connect()) {
       for (String host : HOSTS) {
-        eventually(
-            () -> {
-              LeaseDocument lease =
-                  client.view().document(DocumentKey.lease(host), LeaseDocument.class);
-              assertThat(lease.witnesses().listed()).as(host).hasSize(HOSTS.size() - 1);
-            });
+        eventually(() -> {
+          LeaseDocument lease =
+              client.view().document(DocumentKey.lease(host), LeaseDocument.class);
+          assertThat(lease.witnesses().listed()).as(host).hasSize(HOSTS.size() - 1);
+        });
       }
     }
   }

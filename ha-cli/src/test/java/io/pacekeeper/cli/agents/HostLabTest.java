@@ -29,7 +29,8 @@ class HostLabTest {
               """
               for file in /proc/sysrq-trigger /dev/watchdog* '%s'; do
                 [ ! -e "$file" ] || stat --dereference --format '%%n is %%t:%%T' "$file"
-              done"""
+              done\
+              """
                   .formatted(standIn));
 
       assertThat(files.lines()).isNotEmpty().allMatch(line -> line.endsWith(" is 1:3"));

@@ -81,18 +81,12 @@ class HostMetersTest {
         String state = "state=" + folder.resolve("app.state");
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(
-                            PkCall.pk(
-                                    cluster,
-                                    "resource",
-                                    "create",
-                                    "app",
-                                    "ocf:pacemaker:Dummy",
-                                    state)
-                                .err())
-                        .isEmpty());
+            .untilAsserted(() ->
+                assertThat(
+                        PkCall.pk(
+                                cluster, "resource", "create", "app", "ocf:pacemaker:Dummy", state)
+                            .err())
+                    .isEmpty());
         awaitMeters(
             meters, "resource_active\\{.*\"app\".*} 1.0", "cluster_health\\{.*\"healthy\".*} 1.0");
         assertThat(folder.resolve("out")).content().doesNotContain("never had such a resource");
@@ -160,13 +154,12 @@ class HostMetersTest {
   private void awaitMeters(URI meters, String... patterns) {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () -> {
-              String scrape = get(meters).body();
-              for (String pattern : patterns) {
-                assertThat(scrape).containsPattern("pacekeeper_" + pattern);
-              }
-            });
+        .untilAsserted(() -> {
+          String scrape = get(meters).body();
+          for (String pattern : patterns) {
+            assertThat(scrape).containsPattern("pacekeeper_" + pattern);
+          }
+        });
   }
 
   private HttpResponse<String> get(URI address) throws Exception {

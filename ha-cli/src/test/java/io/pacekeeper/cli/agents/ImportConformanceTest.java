@@ -59,10 +59,8 @@ class ImportConformanceTest {
         }
       }
     }
-    results.forEach(
-        (result, names) ->
-            System.out.println(
-                result + ": " + names.size() + (names.size() < 20 ? " " + names : "")));
+    results.forEach((result, names) ->
+        System.out.println(result + ": " + names.size() + (names.size() < 20 ? " " + names : "")));
 
     // docs/pacemaker-scheduler.md explains these.
     assertThat(results.get("different"))
@@ -111,17 +109,16 @@ class ImportConformanceTest {
         in.operationDefaults(),
         in.tickets(),
         in.nodes().stream()
-            .map(
-                node ->
-                    new NodeState(
-                        node.id(),
-                        node.name(),
-                        "true",
-                        "online",
-                        "member",
-                        "member",
-                        sets(scores),
-                        List.of()))
+            .map(node ->
+                new NodeState(
+                    node.id(),
+                    node.name(),
+                    "true",
+                    "online",
+                    "member",
+                    "member",
+                    sets(scores),
+                    List.of()))
             .toList());
   }
 

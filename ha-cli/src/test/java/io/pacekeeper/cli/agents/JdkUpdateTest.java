@@ -55,11 +55,8 @@ class JdkUpdateTest {
       Process node = hostRun(copyOfJdk(), cluster);
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(folder.resolve("out"))
-                      .content()
-                      .contains("companion: ready to write"));
+          .untilAsserted(() ->
+              assertThat(folder.resolve("out")).content().contains("companion: ready to write"));
 
       MoreFiles.deleteRecursively(folder.resolve("jdk"), RecursiveDeleteOption.ALLOW_INSECURE);
 

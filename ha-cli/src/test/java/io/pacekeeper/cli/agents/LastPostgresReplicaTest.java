@@ -28,11 +28,10 @@ class LastPostgresReplicaTest {
       recipes.typeFor("Add a standby", "host2");
       lab.eventually(() -> assertThat(lab.pk("node attribute")).contains("db-status=HS:sync"));
       lab.pk("resource ban db host2 --wait");
-      lab.eventually(
-          () ->
-              lab.on(
-                  "host1",
-                  SQL + "'create table if not exists orders as select generate_series(1, 20)'"));
+      lab.eventually(() ->
+          lab.on(
+              "host1",
+              SQL + "'create table if not exists orders as select generate_series(1, 20)'"));
       String constraints = lab.pk("constraint");
 
       recipes.type("Prepare each host", "host1");
@@ -47,11 +46,9 @@ class LastPostgresReplicaTest {
 
       recipes.type("Start the last primary again", "host1");
 
-      lab.eventually(
-          () ->
-              assertThat(
-                      lab.on("host1", SQL + "'select count(*), pg_is_in_recovery() from orders'"))
-                  .isEqualTo("20|f"));
+      lab.eventually(() ->
+          assertThat(lab.on("host1", SQL + "'select count(*), pg_is_in_recovery() from orders'"))
+              .isEqualTo("20|f"));
     }
   }
 }

@@ -101,11 +101,8 @@ abstract class PostgresCluster {
 
   void awaitWrites(NumberWriter client) {
     int before = client.confirmed().size();
-    lab.eventually(
-        () ->
-            assertThat(client.confirmed().size())
-                .as("confirmed writes")
-                .isGreaterThan(before + 20));
+    lab.eventually(() ->
+        assertThat(client.confirmed().size()).as("confirmed writes").isGreaterThan(before + 20));
   }
 
   /** Returns the confirmed numbers that the primary does not have. */

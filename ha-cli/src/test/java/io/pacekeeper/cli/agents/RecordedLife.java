@@ -145,11 +145,10 @@ record RecordedLife(HostLab lab, ComparedCluster cluster) {
   }
 
   private void awaitAction(String action) {
-    lab.eventually(
-        () -> {
-          String all = Files.readString(lab.file("recorded"));
-          assertThat(all.substring(all.lastIndexOf("# "))).contains("\n" + action + ";");
-        });
+    lab.eventually(() -> {
+      String all = Files.readString(lab.file("recorded"));
+      assertThat(all.substring(all.lastIndexOf("# "))).contains("\n" + action + ";");
+    });
   }
 
   private void heading(String event) throws Exception {

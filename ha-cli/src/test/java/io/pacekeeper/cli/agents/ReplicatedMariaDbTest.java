@@ -37,10 +37,9 @@ class ReplicatedMariaDbTest {
 
       int logged = lab.log(stale).length();
       hosts.startNode(stale);
-      lab.eventually(
-          () ->
-              assertThat(lab.log(stale).substring(logged))
-                  .containsAnyOf("Not enough nodes", "highest gtid"));
+      lab.eventually(() ->
+          assertThat(lab.log(stale).substring(logged))
+              .containsAnyOf("Not enough nodes", "highest gtid"));
       assertThat(lab.log(stale).substring(logged)).doesNotContain("highest gtid");
       hosts.startNode(fresh);
 
@@ -123,11 +122,11 @@ class ReplicatedMariaDbTest {
         .on(
             host,
             """
-        set -e
-        printf '%%s\\n' '[mysqld]' skip_name_resolve innodb_log_file_size=8M innodb_buffer_pool_size=32M >/etc/mysql/my.cnf
-        mariadb-install-db --user=mysql --datadir=/var/lib/mysql --skip-test-db
-        printf '%%s\\n' %s >>/etc/mysql/my.cnf
-        """
+            set -e
+            printf '%%s\\n' '[mysqld]' skip_name_resolve innodb_log_file_size=8M innodb_buffer_pool_size=32M >/etc/mysql/my.cnf
+            mariadb-install-db --user=mysql --datadir=/var/lib/mysql --skip-test-db
+            printf '%%s\\n' %s >>/etc/mysql/my.cnf
+            """
                 .formatted(settings));
   }
 

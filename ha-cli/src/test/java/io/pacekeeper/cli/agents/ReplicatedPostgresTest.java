@@ -150,16 +150,13 @@ class ReplicatedPostgresTest {
   }
 
   private void awaitStandbys() {
-    lab.eventually(
-        () ->
-            assertThat(
-                    ask("select sync_state from pg_stat_replication where state = 'streaming'")
-                        .lines())
-                .containsExactlyInAnyOrder("sync", "async"));
-    lab.eventually(
-        () ->
-            assertThat(lab.pk("node attribute"))
-                .contains("db-status=PRI", "db-status=HS:sync", "db-status=HS:async"));
+    lab.eventually(() ->
+        assertThat(
+                ask("select sync_state from pg_stat_replication where state = 'streaming'").lines())
+            .containsExactlyInAnyOrder("sync", "async"));
+    lab.eventually(() ->
+        assertThat(lab.pk("node attribute"))
+            .contains("db-status=PRI", "db-status=HS:sync", "db-status=HS:async"));
   }
 
   private void awaitWrites() {

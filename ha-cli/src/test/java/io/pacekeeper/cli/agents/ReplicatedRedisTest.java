@@ -62,14 +62,13 @@ class ReplicatedRedisTest {
   }
 
   private static String awaitPrimary(HostLab lab, int number, int replicas) throws IOException {
-    lab.eventually(
-        () -> {
-          assertThat(lab.holders()).hasSize(number);
-          assertThat(HostLab.shell(CLIENT + "-h " + lab.address() + " info replication").lines())
-              .contains("role:master")
-              .filteredOn(line -> line.contains("state=online"))
-              .hasSize(replicas);
-        });
+    lab.eventually(() -> {
+      assertThat(lab.holders()).hasSize(number);
+      assertThat(HostLab.shell(CLIENT + "-h " + lab.address() + " info replication").lines())
+          .contains("role:master")
+          .filteredOn(line -> line.contains("state=online"))
+          .hasSize(replicas);
+    });
     return lab.holders().get(number - 1);
   }
 }

@@ -141,12 +141,11 @@ class UnreliableDevicesTest {
   }
 
   private NodeBuilder<?> listened(NodeBuilder<?> node) {
-    return node.listener(
-        event -> {
-          if (event instanceof ClusterEvent.Warned warned) {
-            warnings.add(warned.warning());
-          }
-        });
+    return node.listener(event -> {
+      if (event instanceof ClusterEvent.Warned warned) {
+        warnings.add(warned.warning());
+      }
+    });
   }
 
   private Path cibWithSbd() throws IOException {

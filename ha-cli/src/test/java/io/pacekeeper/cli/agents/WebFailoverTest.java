@@ -24,12 +24,12 @@ class WebFailoverTest {
   /** Replaces the agent on one host by one whose monitor never ends, and ignores SIGTERM. */
   private static final String HANG =
       """
-    agent=/usr/lib/ocf/resource.d/heartbeat/nginx
-    cp $agent /run/nginx
-    printf '#!/bin/sh\\n[ $1 != monitor ] || { trap "" TERM; sleep 600; }\\nexec /run/nginx $1\\n' >/run/hang
-    chmod +x /run/hang
-    mount --bind /run/hang $agent
-    """;
+      agent=/usr/lib/ocf/resource.d/heartbeat/nginx
+      cp $agent /run/nginx
+      printf '#!/bin/sh\\n[ $1 != monitor ] || { trap "" TERM; sleep 600; }\\nexec /run/nginx $1\\n' >/run/hang
+      chmod +x /run/hang
+      mount --bind /run/hang $agent
+      """;
 
   private static final String MEND = "umount --lazy /usr/lib/ocf/resource.d/heartbeat/nginx";
   private static final int ROUNDS = Integer.getInteger("pacekeeper.rounds", 1);

@@ -133,12 +133,11 @@ class WebTakeoverTest {
 
   private static void awaitTakenOver(HostLab lab) {
     lab.awaitNodes(HostLab.HOSTS);
-    lab.eventually(
-        () -> {
-          assertThat(lab.pk("resource locate nginx")).contains("running on: " + HOME);
-          assertThat(lab.pk("status --json").split("\"pingd\" ?: ?\"1\"", -1))
-              .hasSize(HostLab.HOSTS.size() + 1);
-        });
+    lab.eventually(() -> {
+      assertThat(lab.pk("resource locate nginx")).contains("running on: " + HOME);
+      assertThat(lab.pk("status --json").split("\"pingd\" ?: ?\"1\"", -1))
+          .hasSize(HostLab.HOSTS.size() + 1);
+    });
   }
 
   private static void assertStaysHealthy(HostLab lab) {

@@ -104,15 +104,14 @@ class ClusterDestroyTest extends ClusterFixture {
         .isSubsetOf(Kind.LEASE, Kind.ELECTED, Kind.HOST, Kind.ACCESS);
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                documents().stream()
-                        .filter(stored -> stored.key().kind() == Kind.HOST)
-                        .map(Stored::document)
-                        .map(String::valueOf)
-                        .filter(host -> host.contains("waits for the cluster to be set up again"))
-                        .count()
-                    == 2);
+        .until(() ->
+            documents().stream()
+                    .filter(stored -> stored.key().kind() == Kind.HOST)
+                    .map(Stored::document)
+                    .map(String::valueOf)
+                    .filter(host -> host.contains("waits for the cluster to be set up again"))
+                    .count()
+                == 2);
 
     assertThat(pk("cluster", "setup", "shop", "node1", "node2", "--start").status())
         .isEqualTo(ExitStatus.DONE);

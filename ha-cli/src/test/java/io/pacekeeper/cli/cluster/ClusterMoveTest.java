@@ -84,11 +84,10 @@ class ClusterMoveTest {
     start(ZooKeeperNode.builder(old), "late");
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                PkCall.pk(Map.of(), "cluster", "status", "--store", old)
-                    .out()
-                    .contains("late: uses a store that the cluster has left"));
+        .until(() ->
+            PkCall.pk(Map.of(), "cluster", "status", "--store", old)
+                .out()
+                .contains("late: uses a store that the cluster has left"));
     start(ZooKeeperNode.builder(fresh), "node1");
     start(ZooKeeperNode.builder(fresh), "node2");
     awaitWork();

@@ -79,11 +79,10 @@ class ClusterSetupTest extends ClusterFixture {
     stranger.start();
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                told.contains(
-                    "node9 cannot join: it is not one of the cluster's nodes (node1): add it with"
-                        + " pk cluster node add node9"));
+        .until(() ->
+            told.contains(
+                "node9 cannot join: it is not one of the cluster's nodes (node1): add it with"
+                    + " pk cluster node add node9"));
     assertThat(stored(DocumentKey.lease("node9"))).isNull();
     await().atMost(TIMEOUT).until(() -> stored(DocumentKey.host("node9")) != null);
   }

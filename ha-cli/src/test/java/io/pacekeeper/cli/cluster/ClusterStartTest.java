@@ -63,21 +63,20 @@ class ClusterStartTest extends ClusterFixture {
 
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(pk("cluster", "status").out())
-                    .startsWith("Cluster name: shop\nCluster Summary:\n  * Stack: ZooKeeper\n")
-                    .containsPattern("Current DC: node[12] \\(.*\\) - partition with quorum\n")
-                    .contains(
-                        """
-                        Node List:
-                          * Online: [ node1 ]
-                          * Standby: [ node2 ]
-                          * Offline: [ node3 ]
+        .untilAsserted(() ->
+            assertThat(pk("cluster", "status").out())
+                .startsWith("Cluster name: shop\nCluster Summary:\n  * Stack: ZooKeeper\n")
+                .containsPattern("Current DC: node[12] \\(.*\\) - partition with quorum\n")
+                .contains(
+                    """
+                    Node List:
+                      * Online: [ node1 ]
+                      * Standby: [ node2 ]
+                      * Offline: [ node3 ]
 
-                        Closed: 3 nodes.\
-                        """)
-                    .doesNotContain("Resources"));
+                    Closed: 3 nodes.\
+                    """)
+                .doesNotContain("Resources"));
   }
 
   @Test
@@ -147,10 +146,9 @@ class ClusterStartTest extends ClusterFixture {
     start("node1", "node2");
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                pk("cluster", "status").out().contains("  * node1: takes part, enabled")
-                    && pk("cluster", "status").out().contains("  * node2: waits, disabled"));
+        .until(() ->
+            pk("cluster", "status").out().contains("  * node1: takes part, enabled")
+                && pk("cluster", "status").out().contains("  * node2: waits, disabled"));
     assertThat(lease("node2").incarnation()).isEqualTo(life);
     assertThat(lease("node2").state()).isEqualTo(LeaseDocument.State.RELEASED);
   }

@@ -221,11 +221,8 @@ class FenceCommandTest {
     await()
         .atMost(TIMEOUT.multipliedBy(2))
         .pollInterval(Duration.ofSeconds(1))
-        .until(
-            () ->
-                pk("status")
-                    .out()
-                    .contains("job export has no node, but its run on lost may go on"));
+        .until(() ->
+            pk("status").out().contains("job export has no node, but its run on lost may go on"));
     for (String command :
         List.of(
             "cluster stop lost",

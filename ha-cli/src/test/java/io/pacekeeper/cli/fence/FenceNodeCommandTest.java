@@ -148,10 +148,9 @@ class FenceNodeCommandTest {
           new LeaseDocument(LeaseDocument.State.HELD, "lost", Duration.ofSeconds(2), Duration.ZERO);
       await()
           .atMost(TIMEOUT)
-          .until(
-              () ->
-                  client.write(Transaction.of(Transaction.write(key, client.read(key), lost)))
-                      == WriteResult.WRITTEN);
+          .until(() ->
+              client.write(Transaction.of(Transaction.write(key, client.read(key), lost)))
+                  == WriteResult.WRITTEN);
     }
     await().atMost(TIMEOUT).until(() -> !calls.isEmpty());
 

@@ -134,14 +134,13 @@ class SimulateClusterTest {
 
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () -> {
-              String now = simulate();
-              assertThat(after("Revised Cluster Status:\n", now))
-                  .isEqualTo(after("Revised Cluster Status:\n", foretold));
-              assertThat(now)
-                  .contains("Current cluster status:\n" + after("Revised Cluster Status:\n", now));
-            });
+        .untilAsserted(() -> {
+          String now = simulate();
+          assertThat(after("Revised Cluster Status:\n", now))
+              .isEqualTo(after("Revised Cluster Status:\n", foretold));
+          assertThat(now)
+              .contains("Current cluster status:\n" + after("Revised Cluster Status:\n", now));
+        });
     pk("node", "unstandby", "node1");
     await()
         .atMost(TIMEOUT)
@@ -172,11 +171,10 @@ class SimulateClusterTest {
     assertThat(json.path("transition"))
         .anyMatch(line -> line.asText().startsWith("Move ledger ( node1 -> node2 )"));
     assertThat(json.path("resources"))
-        .anyMatch(
-            resource ->
-                resource.path("id").asText().equals("ledger")
-                    && resource.path("nodes").path(0).asText().equals("node1")
-                    && resource.path("nextNode").asText().equals("node2"));
+        .anyMatch(resource ->
+            resource.path("id").asText().equals("ledger")
+                && resource.path("nodes").path(0).asText().equals("node1")
+                && resource.path("nextNode").asText().equals("node2"));
     assertThat(json.path("actions")).anyMatch(action -> !action.path("after").isEmpty());
     assertThat(json.path("differences")).isEmpty();
 
@@ -269,10 +267,9 @@ class SimulateClusterTest {
             .join()) {
       await()
           .atMost(TIMEOUT)
-          .until(
-              () ->
-                  node.status().resources().stream()
-                      .anyMatch(resource -> !resource.active().isEmpty()));
+          .until(() ->
+              node.status().resources().stream()
+                  .anyMatch(resource -> !resource.active().isEmpty()));
     }
 
     PkCall call = run("--cluster", "small");

@@ -333,12 +333,11 @@ class ClusterChecksTest {
   private List<Finding> findings(String check) {
     List<Stored> stored = new ArrayList<>();
     documents()
-        .forEach(
-            (key, document) ->
-                stored.add(
-                    damaged.contains(key)
-                        ? new Stored(key, 1, 1, 0, 1, null, "not JSON")
-                        : new Stored(key, 1, 1, 0, 1, document, null)));
+        .forEach((key, document) ->
+            stored.add(
+                damaged.contains(key)
+                    ? new Stored(key, 1, 1, 0, 1, null, "not JSON")
+                    : new Stored(key, 1, 1, 0, 1, document, null)));
     return new ClusterChecks(ClusterView.of(stored, Instant.EPOCH))
         .findings(List.of(ClusterChecks.credentials(open))).stream()
             .filter(finding -> finding.check().equals(check))

@@ -40,15 +40,14 @@ public final class VirtualCluster {
 
   /** Runs a command. Time passes while it waits. */
   public PkCall pk(String... arguments) {
-    return withStore(
-        store -> {
-          MemoryProvider.CONNECTIONS.put(address, store);
-          try {
-            return PkCall.pk(Map.of("PACEKEEPER_STORE", address), arguments);
-          } finally {
-            MemoryProvider.CONNECTIONS.remove(address);
-          }
-        });
+    return withStore(store -> {
+      MemoryProvider.CONNECTIONS.put(address, store);
+      try {
+        return PkCall.pk(Map.of("PACEKEEPER_STORE", address), arguments);
+      } finally {
+        MemoryProvider.CONNECTIONS.remove(address);
+      }
+    });
   }
 
   public <T> T withStore(Function<StoreConnection, T> work) {

@@ -58,11 +58,10 @@ public final class Activities {
     return view.status().nodes().stream()
         .filter(NodeStatus::maintenance)
         .map(NodeStatus::name)
-        .filter(
-            node ->
-                resources.stream()
-                    .flatMap(id -> of(view, id).stream())
-                    .anyMatch(at -> at.node().equals(node)))
+        .filter(node ->
+            resources.stream()
+                .flatMap(id -> of(view, id).stream())
+                .anyMatch(at -> at.node().equals(node)))
         .findFirst()
         .orElse(null);
   }
@@ -141,9 +140,8 @@ public final class Activities {
     return view.cib().nodes().values().stream()
             .flatMap(node -> node.resources().values().stream())
             .map(state -> state.promotion().stage())
-            .noneMatch(
-                stage ->
-                    stage == Stage.PROMOTING || stage == Stage.DEMOTING || stage == Stage.UNKNOWN)
+            .noneMatch(stage ->
+                stage == Stage.PROMOTING || stage == Stage.DEMOTING || stage == Stage.UNKNOWN)
         && view.status().resources().stream()
             .flatMap(status -> status.active().stream())
             .noneMatch(Activities::isUnderWay)

@@ -105,12 +105,11 @@ public record AddClaim(
     return subjects.stream()
         .filter(subject -> state.holding(view, subject).isEmpty())
         .findFirst()
-        .map(
-            subject ->
-                wanted.holds(view.now())
-                    ? "somebody else has %s %s meanwhile".formatted(deed, subject)
-                    : "the %s has expired before it was carried out; let it last longer"
-                        .formatted(state.deed(subject, true)));
+        .map(subject ->
+            wanted.holds(view.now())
+                ? "somebody else has %s %s meanwhile".formatted(deed, subject)
+                : "the %s has expired before it was carried out; let it last longer"
+                    .formatted(state.deed(subject, true)));
   }
 
   private List<Claim> claims(ClusterView view, Edits edits, String holder) {

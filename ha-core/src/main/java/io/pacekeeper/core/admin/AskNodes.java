@@ -120,31 +120,28 @@ public record AskNodes(
 
   private static NodeState withoutFailures(NodeState node, List<String> resources) {
     SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
-    states.replaceAll(
-        (name, state) -> {
-          if (state.failure() == null
-              || !(resources.isEmpty() || InstanceName.isOfAny(name, resources))) {
-            return state;
-          }
-          ResourceState.Phase phase =
-              state.phase() == ResourceState.Phase.BLOCKED
-                  ? ResourceState.Phase.FAILED
-                  : state.phase();
-          // A cleanup ends the delay after failures, but no run, and no wait for a restart.
-          return new ResourceState(
-              phase,
-              state.token(),
-              0,
-              null,
-              state.since(),
-              state.promotion(),
-              /* lockedSince= */ null,
-              /* delayed= */ state.isInRun(),
-              state.leftRunning(),
-              state.outdated(),
-              /* unproven= */ false,
-              /* failedAfter= */ null);
-        });
+    states.replaceAll((name, state) -> {
+      if (state.failure() == null
+          || !(resources.isEmpty() || InstanceName.isOfAny(name, resources))) {
+        return state;
+      }
+      ResourceState.Phase phase =
+          state.phase() == ResourceState.Phase.BLOCKED ? ResourceState.Phase.FAILED : state.phase();
+      // A cleanup ends the delay after failures, but no run, and no wait for a restart.
+      return new ResourceState(
+          phase,
+          state.token(),
+          0,
+          null,
+          state.since(),
+          state.promotion(),
+          /* lockedSince= */ null,
+          /* delayed= */ state.isInRun(),
+          state.leftRunning(),
+          state.outdated(),
+          /* unproven= */ false,
+          /* failedAfter= */ null);
+    });
     return node.withResources(states);
   }
 
@@ -261,12 +258,11 @@ public record AskNodes(
 
     private static Map<Object, String> lines(SortedMap<String, Answer> answers, boolean done) {
       Map<Object, String> lines = new LinkedHashMap<>();
-      answers.forEach(
-          (node, answer) -> {
-            if (answer.done() == done) {
-              lines.put(node, node + ": " + answer.text());
-            }
-          });
+      answers.forEach((node, answer) -> {
+        if (answer.done() == done) {
+          lines.put(node, node + ": " + answer.text());
+        }
+      });
       return lines;
     }
 

@@ -58,10 +58,9 @@ public record EndClaims(
     } else if (otherCause != null) {
       return edits
           .plan(List.of())
-          .then(
-              (later, by) -> {
-                throw new HaException(otherCause);
-              });
+          .then((later, by) -> {
+            throw new HaException(otherCause);
+          });
     }
     Plan plan = edits.plan(messages);
     return state == Claimable.DISABLED
@@ -77,12 +76,10 @@ public record EndClaims(
   /** The caller was told of the claims that stayed, and may be waiting for their end. */
   private Optional<String> disabledAgain(ClusterView before, ClusterView now, List<String> ids) {
     return ids.stream()
-        .flatMap(
-            id ->
-                state.holding(now, id).stream()
-                    .filter(
-                        claim -> !claim.isOfRestart() && !state.holding(before, id).contains(claim))
-                    .map(claim -> "%s has disabled %s meanwhile".formatted(claim.owner(), id)))
+        .flatMap(id ->
+            state.holding(now, id).stream()
+                .filter(claim -> !claim.isOfRestart() && !state.holding(before, id).contains(claim))
+                .map(claim -> "%s has disabled %s meanwhile".formatted(claim.owner(), id)))
         .findFirst();
   }
 
@@ -183,10 +180,9 @@ public record EndClaims(
     return subjects.stream()
         .filter(id -> ClusterLookup.resource(after, id).targetRole() == TargetRole.STOPPED)
         .filter(id -> state.holding(after, id).isEmpty())
-        .map(
-            id ->
-                "%s stays stopped because of its target-role; run pk resource meta %s target-role=Started"
-                    .formatted(id, id))
+        .map(id ->
+            "%s stays stopped because of its target-role; run pk resource meta %s target-role=Started"
+                .formatted(id, id))
         .findFirst()
         .orElse(null);
   }

@@ -42,9 +42,8 @@ public final class LingeringRuns {
 
     boolean isIn(List<Run> others) {
       return others.stream()
-          .anyMatch(
-              other ->
-                  other.job().equals(job()) && other.checkpoints.token() == checkpoints.token());
+          .anyMatch(other ->
+              other.job().equals(job()) && other.checkpoints.token() == checkpoints.token());
     }
 
     /** Returns the write that says that it is over. */
@@ -168,10 +167,9 @@ public final class LingeringRuns {
     boolean suffices = timeout.compareTo(longest) >= 0;
     return Plan.saying(
             runs.stream()
-                .map(
-                    run ->
-                        "waiting for job %s, because %s"
-                            .formatted(run.job(), run.grace().problem().text()))
+                .map(run ->
+                    "waiting for job %s, because %s"
+                        .formatted(run.job(), run.grace().problem().text()))
                 .toArray(String[]::new))
         .awaiting(
             new Goal(

@@ -62,16 +62,14 @@ public record MoveResource(
         .forEach(id -> messages.add(id + " cannot run on " + to + ", and stops"));
     MoveConstraints.directives(view).locations().stream()
         .filter(other -> other.id().equals(location.id()) && other.holds(view.now()))
-        .filter(
-            other ->
-                !sticky
-                    || !other.location().equals(location.location())
-                    || MoveConstraints.outlasts(other, location))
-        .forEach(
-            other ->
-                messages.add(
-                    "this ends the earlier move of %s to %s: %s"
-                        .formatted(resource, other.location().node(), other.id())));
+        .filter(other ->
+            !sticky
+                || !other.location().equals(location.location())
+                || MoveConstraints.outlasts(other, location))
+        .forEach(other ->
+            messages.add(
+                "this ends the earlier move of %s to %s: %s"
+                    .formatted(resource, other.location().node(), other.id())));
     messages.add(
         "moving %s to %s%s%s"
             .formatted(

@@ -120,10 +120,9 @@ public record Plan(
     }
     return (operation != Operation.MONITOR && goal.needs().test(resource))
         || Scheduler.schedule(Edits.after(view, writes).cib(), view.now()).actions().stream()
-            .anyMatch(
-                any ->
-                    any instanceof Transition.ResourceAction action
-                        && !action.activates()
-                        && InstanceName.resource(action.resource()).equals(resource));
+            .anyMatch(any ->
+                any instanceof Transition.ResourceAction action
+                    && !action.activates()
+                    && InstanceName.resource(action.resource()).equals(resource));
   }
 }

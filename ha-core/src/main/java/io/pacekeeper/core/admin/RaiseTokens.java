@@ -70,11 +70,10 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
   private static Plan smaller(ClusterView view, OrderNumber base) {
     String active =
         view.status().resources().stream()
-            .flatMap(
-                resource ->
-                    resource.active().stream()
-                        .filter(place -> place.confirmed() && place.fencingToken() <= base.token())
-                        .map(place -> resource.id() + " on " + place.node()))
+            .flatMap(resource ->
+                resource.active().stream()
+                    .filter(place -> place.confirmed() && place.fencingToken() <= base.token())
+                    .map(place -> resource.id() + " on " + place.node()))
             .collect(Collectors.joining(", "));
     return active.isEmpty()
         ? Plan.saying()

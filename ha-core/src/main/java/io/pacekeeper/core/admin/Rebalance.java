@@ -38,10 +38,9 @@ public record Rebalance(int maxMoves) implements Verb {
 
   private static Set<String> inRun(ClusterView view) {
     return view.stored().stream()
-        .filter(
-            one ->
-                one.document() instanceof CheckpointsDocument saved
-                    && JobRecord.hasRunIn(saved.values()))
+        .filter(one ->
+            one.document() instanceof CheckpointsDocument saved
+                && JobRecord.hasRunIn(saved.values()))
         .map(one -> one.key().node())
         .collect(Collectors.toSet());
   }
@@ -65,17 +64,16 @@ public record Rebalance(int maxMoves) implements Verb {
   /** Returns a line for each move. */
   public static List<String> describe(List<Rebalancing.Move> moves) {
     return moves.stream()
-        .map(
-            move ->
-                "move %s from %s to %s%s: %s"
-                    .formatted(
-                        move.resource(),
-                        move.from(),
-                        move.to(),
-                        move.along().isEmpty()
-                            ? ""
-                            : ", and with it " + String.join(", ", move.along()),
-                        move.reason()))
+        .map(move ->
+            "move %s from %s to %s%s: %s"
+                .formatted(
+                    move.resource(),
+                    move.from(),
+                    move.to(),
+                    move.along().isEmpty()
+                        ? ""
+                        : ", and with it " + String.join(", ", move.along()),
+                    move.reason()))
         .toList();
   }
 

@@ -74,15 +74,14 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
       ClusterView view, Requester caller, String how, List<ResourceLocation> restored) {
     Edits edits = new Edits(view);
     ChangeNote note = caller.note(view, StoredText.MOVE_OF + name + " to " + node() + how);
-    edits.directives(
-        before -> {
-          List<ResourceLocation> left = new ArrayList<>(before.locations());
-          if (!left.removeIf(location::equals)) {
-            return before;
-          }
-          left.addAll(restored);
-          return before.withLocations(left, note);
-        });
+    edits.directives(before -> {
+      List<ResourceLocation> left = new ArrayList<>(before.locations());
+      if (!left.removeIf(location::equals)) {
+        return before;
+      }
+      left.addAll(restored);
+      return before.withLocations(left, note);
+    });
     return edits.plan(List.of());
   }
 

@@ -121,16 +121,15 @@ public record RemoveNode(String node, boolean force) implements Verb {
   private List<String> extendedLocations(Map<String, String> settings) {
     Map<String, Discovery> own = new HashMap<>();
     List<Discovery> others = new ArrayList<>();
-    settings.forEach(
-        (name, value) -> {
-          if (ExtendedConstraint.orNull(name, value) instanceof RuleLocation one) {
-            if (RuleText.format(one.rule()).equals(RuleText.NODE_NAME + " eq " + node)) {
-              own.put(name, one.discovery());
-            } else {
-              others.add(one.discovery());
-            }
-          }
-        });
+    settings.forEach((name, value) -> {
+      if (ExtendedConstraint.orNull(name, value) instanceof RuleLocation one) {
+        if (RuleText.format(one.rule()).equals(RuleText.NODE_NAME + " eq " + node)) {
+          own.put(name, one.discovery());
+        } else {
+          others.add(one.discovery());
+        }
+      }
+    });
     own.values().removeIf(one -> one == Discovery.EXCLUSIVE && !others.contains(one));
     return List.copyOf(own.keySet());
   }

@@ -58,16 +58,15 @@ record RestartProgress(
     for (NodeState node : view.cib().nodes().values()) {
       NodeState earlier = before.nodes().get(node.name());
       node.resources()
-          .forEach(
-              (instance, state) -> {
-                if (earlier != null
-                    && InstanceName.isOfAny(instance, active)
-                    && isSameActivation(earlier.resource(instance), state)) {
-                  throw new HaException(
-                      "%s was not restarted on %s: it could not be stopped, or somebody has ended the request; see pk status"
-                          .formatted(instance, node.name()));
-                }
-              });
+          .forEach((instance, state) -> {
+            if (earlier != null
+                && InstanceName.isOfAny(instance, active)
+                && isSameActivation(earlier.resource(instance), state)) {
+              throw new HaException(
+                  "%s was not restarted on %s: it could not be stopped, or somebody has ended the request; see pk status"
+                      .formatted(instance, node.name()));
+            }
+          });
     }
   }
 

@@ -27,17 +27,16 @@ record RunningInstances(Map<Slot, Integer> counts) {
         new TreeMap<>(Comparator.comparing(Slot::promoted).thenComparing(Slot::name));
     for (NodeState node : cib.nodes().values()) {
       node.resources()
-          .forEach(
-              (name, state) -> {
-                if (node.membership() == NodeState.Membership.ONLINE
-                    && state.phase() == ResourceState.Phase.STARTED) {
-                  counts.merge(new Slot(name, false), 1, Integer::sum);
-                  if (state.promotion().stage() == PromotionState.Stage.PROMOTED) {
-                    // Any number may be promoted in the place of another.
-                    counts.merge(new Slot(InstanceName.resource(name), true), 1, Integer::sum);
-                  }
-                }
-              });
+          .forEach((name, state) -> {
+            if (node.membership() == NodeState.Membership.ONLINE
+                && state.phase() == ResourceState.Phase.STARTED) {
+              counts.merge(new Slot(name, false), 1, Integer::sum);
+              if (state.promotion().stage() == PromotionState.Stage.PROMOTED) {
+                // Any number may be promoted in the place of another.
+                counts.merge(new Slot(InstanceName.resource(name), true), 1, Integer::sum);
+              }
+            }
+          });
     }
     return new RunningInstances(counts);
   }
@@ -68,10 +67,8 @@ record RunningInstances(Map<Slot, Integer> counts) {
   @Nullable Slot first(List<String> preferred) {
     return Stream.concat(
             preferred.stream()
-                .flatMap(
-                    id ->
-                        counts.keySet().stream()
-                            .filter(slot -> InstanceName.isOf(slot.name(), id))),
+                .flatMap(id ->
+                    counts.keySet().stream().filter(slot -> InstanceName.isOf(slot.name(), id))),
             counts.keySet().stream())
         .findFirst()
         .orElse(null);

@@ -80,14 +80,13 @@ public final class CibAssembly {
   public static Cib assemble(
       EffectiveResources effective, Map<String, NodeFacts> nodes, Instant now) {
     ImmutableSortedMap.Builder<String, NodeState> states = ImmutableSortedMap.naturalOrder();
-    nodes.forEach(
-        (name, facts) ->
-            states.put(
-                name,
-                holdingBack(
-                    MovedAvoidances.lift(state(name, facts, effective, now), effective),
-                    effective.crashes(),
-                    now)));
+    nodes.forEach((name, facts) ->
+        states.put(
+            name,
+            holdingBack(
+                MovedAvoidances.lift(state(name, facts, effective, now), effective),
+                effective.crashes(),
+                now)));
     ImmutableSortedMap<String, NodeState> known = states.build();
     return new Cib(
         effective.options(),
@@ -132,11 +131,10 @@ public final class CibAssembly {
         .map(definitions::get)
         .filter(one -> one.targetRole() != TargetRole.STOPPED)
         .map(ResourceDefinition::id)
-        .allMatch(
-            id ->
-                !node.refusesPromotion(id)
-                    && node.instances(id)
-                        .anyMatch(state -> state.phase() == ResourceState.Phase.STARTED));
+        .allMatch(id ->
+            !node.refusesPromotion(id)
+                && node.instances(id)
+                    .anyMatch(state -> state.phase() == ResourceState.Phase.STARTED));
   }
 
   private static NodeState state(
@@ -173,16 +171,14 @@ public final class CibAssembly {
       NodeDocument node, Map<String, String> transients, EffectiveResources effective) {
     Map<String, Integer> scores = new TreeMap<>();
     node.lastingScores()
-        .forEach(
-            (name, score) -> {
-              ResourceDefinition definition =
-                  effective.definitions().get(InstanceName.resource(name));
-              if (definition != null
-                  && definition.agent() != null
-                  && !transients.containsKey(NodeDocument.Transients.SCORE + name)) {
-                scores.put(name, AttributeValue.promotionScore(score));
-              }
-            });
+        .forEach((name, score) -> {
+          ResourceDefinition definition = effective.definitions().get(InstanceName.resource(name));
+          if (definition != null
+              && definition.agent() != null
+              && !transients.containsKey(NodeDocument.Transients.SCORE + name)) {
+            scores.put(name, AttributeValue.promotionScore(score));
+          }
+        });
     return scores;
   }
 
@@ -195,17 +191,12 @@ public final class CibAssembly {
       return reported;
     }
     TreeMap<String, ResourceState> states = new TreeMap<>(reported);
-    states.replaceAll(
-        (name, state) -> {
-          String text = transients.get(NodeDocument.Transients.SCORE + name);
-          Integer score =
-              text == null
-                  ? lasting.get(name)
-                  : Integer.valueOf(AttributeValue.promotionScore(text));
-          return score == null || !state.phase().isPossiblyActive()
-              ? state
-              : state.withScore(score);
-        });
+    states.replaceAll((name, state) -> {
+      String text = transients.get(NodeDocument.Transients.SCORE + name);
+      Integer score =
+          text == null ? lasting.get(name) : Integer.valueOf(AttributeValue.promotionScore(text));
+      return score == null || !state.phase().isPossiblyActive() ? state : state.withScore(score);
+    });
     return states;
   }
 

@@ -29,18 +29,17 @@ final class ClonedGroups {
    */
   static void unify(Map<String, ResourceDefinition> definitions, List<Problem> warnings) {
     SortedMap<String, List<String>> groups = new Groups(definitions).all();
-    groups.forEach(
-        (name, ids) -> {
-          List<ResourceDefinition> members =
-              new ArrayList<>(ids.stream().map(definitions::get).toList());
-          if (members.stream().anyMatch(member -> member.cloning() != null)) {
-            if (members.stream().map(ClonedGroups::kind).distinct().count() > 1) {
-              leaveAlone(name, members, definitions, warnings);
-            }
-            ClonePolicy all = cloning(name, members, warnings);
-            members.forEach(member -> definitions.put(member.id(), with(member, all)));
-          }
-        });
+    groups.forEach((name, ids) -> {
+      List<ResourceDefinition> members =
+          new ArrayList<>(ids.stream().map(definitions::get).toList());
+      if (members.stream().anyMatch(member -> member.cloning() != null)) {
+        if (members.stream().map(ClonedGroups::kind).distinct().count() > 1) {
+          leaveAlone(name, members, definitions, warnings);
+        }
+        ClonePolicy all = cloning(name, members, warnings);
+        members.forEach(member -> definitions.put(member.id(), with(member, all)));
+      }
+    });
   }
 
   /** Returns what members cannot be made to share, because their code has to support it. */
@@ -61,13 +60,12 @@ final class ClonedGroups {
                 "clone them in the same way")
             .holdingBack(members.stream().map(ResourceDefinition::id).collect(Collectors.toSet())));
     List<Boolean> first = kind(members.get(0));
-    members.replaceAll(
-        member -> {
-          EditedDefinition edited = new EditedDefinition(member);
-          edited.managed = false;
-          edited.group = kind(member).equals(first) ? member.group() : null;
-          return edited.build();
-        });
+    members.replaceAll(member -> {
+      EditedDefinition edited = new EditedDefinition(member);
+      edited.managed = false;
+      edited.group = kind(member).equals(first) ? member.group() : null;
+      return edited.build();
+    });
     members.forEach(member -> definitions.put(member.id(), member));
     members.removeIf(member -> member.group() == null);
   }

@@ -63,12 +63,11 @@ public final class ClusterProperty {
   /** Returns the properties that differ from their default, with their values. */
   public static SortedMap<String, String> changed(ClusterOptions options) {
     SortedMap<String, String> changed = new TreeMap<>();
-    ALL.forEach(
-        (name, property) -> {
-          if (!property.value(options).equals(property.defaultValue())) {
-            changed.put(name, property.value(options));
-          }
-        });
+    ALL.forEach((name, property) -> {
+      if (!property.value(options).equals(property.defaultValue())) {
+        changed.put(name, property.value(options));
+      }
+    });
     return changed;
   }
 

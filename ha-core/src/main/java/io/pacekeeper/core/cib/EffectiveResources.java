@@ -190,9 +190,8 @@ public record EffectiveResources(
             .add(constraint.location());
       }
     }
-    definitions.replaceAll(
-        (id, definition) ->
-            directed(definition, directives, groups, locations.getOrDefault(id, List.of()), now));
+    definitions.replaceAll((id, definition) ->
+        directed(definition, directives, groups, locations.getOrDefault(id, List.of()), now));
     ClonedGroups.unify(definitions, warnings);
     GroupTickets.share(definitions, config);
     InstanceLimit.apply(definitions, warnings);

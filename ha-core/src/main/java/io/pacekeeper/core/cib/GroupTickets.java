@@ -47,26 +47,23 @@ public final class GroupTickets {
     Map<String, List<TicketConstraint>> byGroup = new HashMap<>();
     config
         .overrides()
-        .forEach(
-            (id, overrides) -> {
-              ResourceDefinition member = definitions.get(id);
-              GroupMembership group = member == null ? null : member.group();
-              if (group != null) {
-                overrides.forEach(
-                    (name, value) -> {
-                      TicketConstraint needed = of(group.name(), name, value);
-                      if (needed != null) {
-                        byGroup.computeIfAbsent(group.name(), any -> new ArrayList<>()).add(needed);
-                      }
-                    });
+        .forEach((id, overrides) -> {
+          ResourceDefinition member = definitions.get(id);
+          GroupMembership group = member == null ? null : member.group();
+          if (group != null) {
+            overrides.forEach((name, value) -> {
+              TicketConstraint needed = of(group.name(), name, value);
+              if (needed != null) {
+                byGroup.computeIfAbsent(group.name(), any -> new ArrayList<>()).add(needed);
               }
             });
-    definitions.replaceAll(
-        (id, member) -> {
-          GroupMembership group = member.group();
-          List<TicketConstraint> tickets = group == null ? null : byGroup.get(group.name());
-          return tickets == null ? member : with(member, tickets);
+          }
         });
+    definitions.replaceAll((id, member) -> {
+      GroupMembership group = member.group();
+      List<TicketConstraint> tickets = group == null ? null : byGroup.get(group.name());
+      return tickets == null ? member : with(member, tickets);
+    });
   }
 
   private static ResourceDefinition with(ResourceDefinition member, List<TicketConstraint> all) {

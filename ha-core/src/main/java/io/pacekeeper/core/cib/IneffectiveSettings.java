@@ -47,17 +47,15 @@ public final class IneffectiveSettings {
     SortedMap<String, String> declared = DeclaredProperties.of(config);
     config
         .applications()
-        .forEach(
-            (application, own) ->
-                own.properties()
-                    .forEach(
-                        (name, value) -> {
-                          if (!value.equals(declared.get(name))) {
-                            warnings.add(
-                                "%s=%s of application %s has no effect, because another application declares %s: declare it only once"
-                                    .formatted(name, value, application, declared.get(name)));
-                          }
-                        }));
+        .forEach((application, own) ->
+            own.properties()
+                .forEach((name, value) -> {
+                  if (!value.equals(declared.get(name))) {
+                    warnings.add(
+                        "%s=%s of application %s has no effect, because another application declares %s: declare it only once"
+                            .formatted(name, value, application, declared.get(name)));
+                  }
+                }));
     return warnings;
   }
 

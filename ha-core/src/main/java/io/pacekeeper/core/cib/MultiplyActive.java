@@ -32,23 +32,21 @@ public final class MultiplyActive {
     for (NodeState node : cib.nodes().values()) {
       if (!candidates.isEmpty() && node.membership() == NodeState.Membership.ONLINE) {
         node.resources()
-            .forEach(
-                (name, state) -> {
-                  if (candidates.contains(InstanceName.resource(name))
-                      && state.phase().isPossiblyActive()
-                      && state.phase() != ResourceState.Phase.UNKNOWN) {
-                    places.computeIfAbsent(name, any -> new TreeSet<>()).add(node.name());
-                  }
-                });
+            .forEach((name, state) -> {
+              if (candidates.contains(InstanceName.resource(name))
+                  && state.phase().isPossiblyActive()
+                  && state.phase() != ResourceState.Phase.UNKNOWN) {
+                places.computeIfAbsent(name, any -> new TreeSet<>()).add(node.name());
+              }
+            });
       }
     }
     SortedMap<String, String> found = new TreeMap<>();
-    places.forEach(
-        (name, nodes) -> {
-          if (nodes.size() > 1) {
-            found.putIfAbsent(InstanceName.resource(name), String.join(", ", nodes));
-          }
-        });
+    places.forEach((name, nodes) -> {
+      if (nodes.size() > 1) {
+        found.putIfAbsent(InstanceName.resource(name), String.join(", ", nodes));
+      }
+    });
     return found;
   }
 }

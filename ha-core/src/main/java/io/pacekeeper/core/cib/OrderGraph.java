@@ -91,10 +91,8 @@ final class OrderGraph {
       SortedMap<String, SortedSet<String>> graph) {
     SortedMap<String, SortedSet<String>> reversed = new TreeMap<>();
     graph.keySet().forEach(name -> reversed.put(name, new TreeSet<>()));
-    graph.forEach(
-        (first, all) ->
-            all.forEach(
-                then -> reversed.computeIfPresent(then, (name, before) -> add(before, first))));
+    graph.forEach((first, all) ->
+        all.forEach(then -> reversed.computeIfPresent(then, (name, before) -> add(before, first))));
     return reversed;
   }
 

@@ -39,21 +39,19 @@ public final class OtherMeanings {
     }
     config
         .overrides()
-        .forEach(
-            (holder, settings) ->
-                settings.forEach(
-                    (name, value) -> {
-                      if (name.matches("op\\.(?!stop).*\\.on-fail")
-                          && value.trim().equalsIgnoreCase("fence")) {
-                        String where =
-                            holder.equals(ConfigDocument.ADMINISTRATOR)
-                                ? "as a default"
-                                : "on the " + name.split("\\.", -1)[1] + " of " + holder;
-                        sentences.add(
-                            "unlike in Pacemaker, on-fail=fence %s acts as restart: only a failed stop has a node fenced"
-                                .formatted(where));
-                      }
-                    }));
+        .forEach((holder, settings) ->
+            settings.forEach((name, value) -> {
+              if (name.matches("op\\.(?!stop).*\\.on-fail")
+                  && value.trim().equalsIgnoreCase("fence")) {
+                String where =
+                    holder.equals(ConfigDocument.ADMINISTRATOR)
+                        ? "as a default"
+                        : "on the " + name.split("\\.", -1)[1] + " of " + holder;
+                sentences.add(
+                    "unlike in Pacemaker, on-fail=fence %s acts as restart: only a failed stop has a node fenced"
+                        .formatted(where));
+              }
+            }));
     return sentences;
   }
 }

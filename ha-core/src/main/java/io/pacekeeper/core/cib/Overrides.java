@@ -36,11 +36,10 @@ public final class Overrides {
     }
     Map<String, String> fitting = new TreeMap<>(defaults);
     timeouts(definition)
-        .forEach(
-            (operation, advised) ->
-                fitting.computeIfPresent(
-                    OPERATION + operation + ".timeout",
-                    (name, value) -> shortens(value, advised) ? null : value));
+        .forEach((operation, advised) ->
+            fitting.computeIfPresent(
+                OPERATION + operation + ".timeout",
+                (name, value) -> shortens(value, advised) ? null : value));
     return apply(definition, fitting, new ArrayList<>());
   }
 
@@ -60,10 +59,8 @@ public final class Overrides {
     all.put("stop", definition.stop().timeout());
     definition
         .monitors()
-        .forEach(
-            one ->
-                all.put(
-                    one.role() == Role.PROMOTED ? "promoted-monitor" : "monitor", one.timeout()));
+        .forEach(one ->
+            all.put(one.role() == Role.PROMOTED ? "promoted-monitor" : "monitor", one.timeout()));
     ClonePolicy cloning = definition.cloning();
     PromotionPolicy promotion = cloning == null ? null : cloning.promotion();
     if (promotion != null) {

@@ -51,12 +51,11 @@ public record ShardPlacement(
     Set<String> stopped = new HashSet<>();
     directives
         .stopped()
-        .forEach(
-            (name, claims) -> {
-              if (InstanceName.isNumbered(name) && Claim.anyHolds(claims, now)) {
-                stopped.add(name);
-              }
-            });
+        .forEach((name, claims) -> {
+          if (InstanceName.isNumbered(name) && Claim.anyHolds(claims, now)) {
+            stopped.add(name);
+          }
+        });
     return new ShardPlacement(stopped, List.of(), Map.of())
         .with(directives.locations().stream().filter(one -> one.holds(now)).toList());
   }

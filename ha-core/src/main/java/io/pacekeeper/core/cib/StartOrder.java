@@ -182,10 +182,9 @@ public record StartOrder(
 
     SortedMap<String, ResourceDefinition> remaining() {
       SortedMap<String, ResourceDefinition> remaining = new TreeMap<>(definitions);
-      leftOut.forEach(
-          (id, orders) ->
-              remaining.computeIfPresent(
-                  id, (same, one) -> DefinitionChanges.withoutOrders(one, orders)));
+      leftOut.forEach((id, orders) ->
+          remaining.computeIfPresent(
+              id, (same, one) -> DefinitionChanges.withoutOrders(one, orders)));
       return remaining;
     }
   }

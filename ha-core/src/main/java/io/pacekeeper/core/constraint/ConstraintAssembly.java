@@ -173,29 +173,25 @@ final class ConstraintAssembly {
   private void addExtended() {
     // In the order of their names, as they are in the definitions.
     Map<String, Map<String, String>> byName = new TreeMap<>();
-    overrides.forEach(
-        (holder, all) ->
-            all.forEach(
-                (name, value) -> {
-                  if (ExtendedConstraint.isOne(name, value) && !members(holder).isEmpty()) {
-                    byName.computeIfAbsent(name, any -> new TreeMap<>()).put(holder, value);
-                  }
-                }));
-    byName.forEach(
-        (name, values) ->
-            values.forEach(
-                (holder, value) -> {
-                  String id = name.substring(ExtendedConstraint.PREFIX.length());
-                  try {
-                    add(id, holder, ExtendedConstraint.parse(value));
-                  } catch (IllegalArgumentException e) {
-                    ignored.put(id, String.valueOf(e.getMessage()));
-                    warnings.add(
-                        Problem.brief(
-                            "constraint %s is ignored: %s".formatted(id, e.getMessage()),
-                            "correct that, or run pk constraint remove " + id));
-                  }
-                }));
+    overrides.forEach((holder, all) ->
+        all.forEach((name, value) -> {
+          if (ExtendedConstraint.isOne(name, value) && !members(holder).isEmpty()) {
+            byName.computeIfAbsent(name, any -> new TreeMap<>()).put(holder, value);
+          }
+        }));
+    byName.forEach((name, values) ->
+        values.forEach((holder, value) -> {
+          String id = name.substring(ExtendedConstraint.PREFIX.length());
+          try {
+            add(id, holder, ExtendedConstraint.parse(value));
+          } catch (IllegalArgumentException e) {
+            ignored.put(id, String.valueOf(e.getMessage()));
+            warnings.add(
+                Problem.brief(
+                    "constraint %s is ignored: %s".formatted(id, e.getMessage()),
+                    "correct that, or run pk constraint remove " + id));
+          }
+        }));
   }
 
   private static String declareOrRemove(String resource) {

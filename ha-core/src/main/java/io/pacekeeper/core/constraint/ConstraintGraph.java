@@ -216,11 +216,10 @@ public final class ConstraintGraph {
   /** Returns the resources with which a resource's neighbourhood should not share a node. */
   public Stream<String> apartFrom(String id) {
     return neighbourhood(id).stream()
-        .flatMap(
-            one ->
-                ties(one, Edge.Colocation.class)
-                    .filter(edge -> !edge.attracts())
-                    .map(edge -> edge.other(one)))
+        .flatMap(one ->
+            ties(one, Edge.Colocation.class)
+                .filter(edge -> !edge.attracts())
+                .map(edge -> edge.other(one)))
         .distinct();
   }
 
@@ -315,11 +314,10 @@ public final class ConstraintGraph {
   /** Returns what may have to stop or move at once when a resource does. */
   public Stream<String> affectedBy(String id) {
     return ties(id, Edge.class)
-        .filter(
-            edge ->
-                !(edge instanceof Wait wait)
-                    || wait.origin() == Origin.GROUP
-                    || (wait.first().resource().equals(id) && !(wait.ends() && wait.reverse())))
+        .filter(edge ->
+            !(edge instanceof Wait wait)
+                || wait.origin() == Origin.GROUP
+                || (wait.first().resource().equals(id) && !(wait.ends() && wait.reverse())))
         .map(edge -> edge.other(id));
   }
 

@@ -93,15 +93,14 @@ public final class ConstraintOptions {
     return all.stream()
         .filter(one -> one.name().equalsIgnoreCase(word))
         .findFirst()
-        .orElseThrow(
-            () ->
-                invalid(
-                    name,
-                    word,
-                    "one of "
-                        + all.stream()
-                            .map(ConstraintOptions::lower)
-                            .collect(Collectors.joining(", "))));
+        .orElseThrow(() ->
+            invalid(
+                name,
+                word,
+                "one of "
+                    + all.stream()
+                        .map(ConstraintOptions::lower)
+                        .collect(Collectors.joining(", "))));
   }
 
   static String lower(Enum<?> word) {

@@ -103,10 +103,8 @@ public record RuleLocations(List<HeldLocation> locations) {
       }
     }
     exclusive.keySet().removeAll(admitted);
-    exclusive.forEach(
-        (id, held) ->
-            all.add(
-                new Preference(id, LocationConstraint.onNode(node, -Score.INFINITY), held, false)));
+    exclusive.forEach((id, held) ->
+        all.add(new Preference(id, LocationConstraint.onNode(node, -Score.INFINITY), held, false)));
     return all;
   }
 
@@ -115,11 +113,10 @@ public record RuleLocations(List<HeldLocation> locations) {
     return locations.stream()
         .filter(held -> held.members().contains(resource) && holdsAnywhere(held.settled()))
         .map(HeldLocation::location)
-        .anyMatch(
-            one ->
-                one.scoreAttribute() == null
-                    && one.score() <= -Score.INFINITY
-                    && (promoted || one.role() != Role.PROMOTED));
+        .anyMatch(one ->
+            one.scoreAttribute() == null
+                && one.score() <= -Score.INFINITY
+                && (promoted || one.role() != Role.PROMOTED));
   }
 
   private static boolean holdsAnywhere(Expression settled) {

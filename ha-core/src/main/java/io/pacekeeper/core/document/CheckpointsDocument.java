@@ -90,11 +90,10 @@ public record CheckpointsDocument(
   /** Returns {@link #turnedOff} with an end, given that the job is declared now. */
   public List<TurnedOff> turnedOffUntil(Instant now) {
     return turnedOff.stream()
-        .map(
-            off ->
-                off.until() != null
-                    ? off
-                    : new TurnedOff(off.from(), now.isAfter(off.from()) ? now : off.from()))
+        .map(off ->
+            off.until() != null
+                ? off
+                : new TurnedOff(off.from(), now.isAfter(off.from()) ? now : off.from()))
         .toList();
   }
 

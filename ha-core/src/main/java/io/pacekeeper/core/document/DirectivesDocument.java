@@ -58,12 +58,11 @@ public record DirectivesDocument(
 
   private static SortedMap<String, List<Claim>> copy(SortedMap<String, List<Claim>> claims) {
     ImmutableSortedMap.Builder<String, List<Claim>> copy = ImmutableSortedMap.naturalOrder();
-    claims.forEach(
-        (resource, all) -> {
-          if (!all.isEmpty()) {
-            copy.put(resource, Claim.sorted(all));
-          }
-        });
+    claims.forEach((resource, all) -> {
+      if (!all.isEmpty()) {
+        copy.put(resource, Claim.sorted(all));
+      }
+    });
     return copy.build();
   }
 

@@ -395,10 +395,8 @@ public record FencingDocument(
   private static @Nullable Attempt unfinishedReboot(List<Attempt> all, String incarnation) {
     return all.stream()
         .filter(one -> one.incarnation().equals(incarnation))
-        .filter(
-            one ->
-                one.action() != FencingAction.REBOOT
-                    || one.outcome() != FencingResult.Outcome.FAILED)
+        .filter(one ->
+            one.action() != FencingAction.REBOOT || one.outcome() != FencingResult.Outcome.FAILED)
         .reduce((older, newer) -> newer)
         .filter(one -> one.action() != FencingAction.OFF)
         .orElse(null);

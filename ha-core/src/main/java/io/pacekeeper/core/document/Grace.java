@@ -39,10 +39,9 @@ public record Grace(String node, String incarnation, Duration length) {
     return fencing != null
         && fencing.document() instanceof FencingDocument known
         && known.confirmations().stream()
-            .anyMatch(
-                one ->
-                    one.incarnation().equals(incarnation)
-                        && one.means() != FencingDocument.Means.LEASE);
+            .anyMatch(one ->
+                one.incarnation().equals(incarnation)
+                    && one.means() != FencingDocument.Means.LEASE);
   }
 
   /** Returns what a wait for this grace says of its cause and its remedy. */

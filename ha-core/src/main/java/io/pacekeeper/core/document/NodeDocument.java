@@ -161,12 +161,11 @@ public record NodeDocument(
   /** Returns the promotion scores that outlast an incarnation, by instance. */
   public Map<String, String> lastingScores() {
     Map<String, String> scores = new TreeMap<>();
-    attributes.forEach(
-        (name, value) -> {
-          if (name.startsWith(Transients.SCORE)) {
-            scores.put(name.substring(Transients.SCORE.length()), value);
-          }
-        });
+    attributes.forEach((name, value) -> {
+      if (name.startsWith(Transients.SCORE)) {
+        scores.put(name.substring(Transients.SCORE.length()), value);
+      }
+    });
     return scores;
   }
 

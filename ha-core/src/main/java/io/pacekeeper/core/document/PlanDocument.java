@@ -80,12 +80,11 @@ public record PlanDocument(
     orders.forEach((node, document) -> written.put(DocumentKey.orders(node), document));
 
     List<Transaction.Step> steps = new ArrayList<>();
-    basis.forEach(
-        (key, version) -> {
-          if (!written.containsKey(key)) {
-            steps.add(new Transaction.Check(key, version));
-          }
-        });
+    basis.forEach((key, version) -> {
+      if (!written.containsKey(key)) {
+        steps.add(new Transaction.Check(key, version));
+      }
+    });
     written.forEach(
         (key, document) -> steps.add(new Transaction.Set(key, version(basis, key), document)));
     PlanDocument used =

@@ -188,15 +188,14 @@ public final class FencingRequests {
         wanted.put(victim.node(), victim);
       }
     }
-    fencings.forEach(
-        (node, fencing) -> {
-          if (wanted.containsKey(node)) {
-            fencing.resume();
-          } else {
-            fencing.release();
-          }
-          fencing.expire(nowNanos, wall);
-        });
+    fencings.forEach((node, fencing) -> {
+      if (wanted.containsKey(node)) {
+        fencing.resume();
+      } else {
+        fencing.release();
+      }
+      fencing.expire(nowNanos, wall);
+    });
     wanted.values().forEach(victim -> openOrJoin(victim, nowNanos, wall));
     switchOn(nowNanos);
     wanted.values().forEach(victim -> begin(victim, nowNanos, wall));

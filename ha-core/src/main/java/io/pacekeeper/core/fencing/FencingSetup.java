@@ -125,12 +125,11 @@ public record FencingSetup(
             .collect(Collectors.toSet());
     return devices.values().stream()
         .filter(device -> isHeuristic(device) && !used.contains(device.id()))
-        .map(
-            device ->
-                Problem.brief(
-                    "fencing device %s switches nothing, so it is not used until it shares a level with a device that does"
-                        .formatted(device.id()),
-                    "add it to the level of such a device, or remove it"))
+        .map(device ->
+            Problem.brief(
+                "fencing device %s switches nothing, so it is not used until it shares a level with a device that does"
+                    .formatted(device.id()),
+                "add it to the level of such a device, or remove it"))
         .toList();
   }
 

@@ -124,13 +124,12 @@ public final class ExternalStates {
     if (!candidates.isEmpty()) {
       states
           .get()
-          .forEach(
-              (name, state) -> {
-                if (state.phase().isPossiblyActive()
-                    && candidates.contains(InstanceName.resource(name))) {
-                  left.put(name, state);
-                }
-              });
+          .forEach((name, state) -> {
+            if (state.phase().isPossiblyActive()
+                && candidates.contains(InstanceName.resource(name))) {
+              left.put(name, state);
+            }
+          });
     }
     return left;
   }

@@ -105,12 +105,11 @@ public final class OpenActivations {
   private void addLiving() {
     report
         .resources()
-        .forEach(
-            (id, state) -> {
-              if (state.phase() == Phase.BLOCKED || isUnlogged(id, state)) {
-                add(id, state, now, now);
-              }
-            });
+        .forEach((id, state) -> {
+          if (state.phase() == Phase.BLOCKED || isUnlogged(id, state)) {
+            add(id, state, now, now);
+          }
+        });
   }
 
   private void addLost() {
@@ -133,18 +132,17 @@ public final class OpenActivations {
     Confirmation host = confirmation(Scope.HOST);
     Instant off = host == null ? now : host.at();
     states(documents, node, report)
-        .forEach(
-            (id, ordered) -> {
-              boolean outlives = report.probes().results().containsKey(InstanceName.resource(id));
-              Instant over = outlives ? off : dead;
-              ResourceState reported = report.resources().getOrDefault(id, ResourceState.STOPPED);
-              if (reported.phase() == Phase.BLOCKED || isUnlogged(id, reported)) {
-                add(id, reported, until, over);
-              } else if (ordered.phase().isPossiblyActive()) {
-                // The node would have reported a start that ended earlier.
-                activations.add(LoggedActivation.possible(id, alive, over));
-              }
-            });
+        .forEach((id, ordered) -> {
+          boolean outlives = report.probes().results().containsKey(InstanceName.resource(id));
+          Instant over = outlives ? off : dead;
+          ResourceState reported = report.resources().getOrDefault(id, ResourceState.STOPPED);
+          if (reported.phase() == Phase.BLOCKED || isUnlogged(id, reported)) {
+            add(id, reported, until, over);
+          } else if (ordered.phase().isPossiblyActive()) {
+            // The node would have reported a start that ended earlier.
+            activations.add(LoggedActivation.possible(id, alive, over));
+          }
+        });
   }
 
   /** Returns the reported states, with what was ordered since. */

@@ -77,9 +77,8 @@ public final class SparedResources {
     // A device knows only the present host of the node.
     List<String> named = List.of(spared.incarnation(), report.incarnation());
     return fencing.confirmations().stream()
-            .anyMatch(
-                one ->
-                    one.means() == FencingDocument.Means.HAND && named.contains(one.incarnation()))
+            .anyMatch(one ->
+                one.means() == FencingDocument.Means.HAND && named.contains(one.incarnation()))
         ? null
         : spared;
   }
@@ -111,15 +110,14 @@ public final class SparedResources {
         orders == null || report.consumed().compareTo(orders.number()) >= 0
             ? report.resources()
             : orders.unreported(report.resources());
-    states.forEach(
-        (name, state) -> {
-          for (Application application : releases) {
-            ResourceDefinition one = application.resources().get(InstanceName.resource(name));
-            if (one != null && state.phase().isPossiblyActive() && isSpared(one, policy)) {
-              spared.add(one.id());
-            }
-          }
-        });
+    states.forEach((name, state) -> {
+      for (Application application : releases) {
+        ResourceDefinition one = application.resources().get(InstanceName.resource(name));
+        if (one != null && state.phase().isPossiblyActive() && isSpared(one, policy)) {
+          spared.add(one.id());
+        }
+      }
+    });
     return spared;
   }
 

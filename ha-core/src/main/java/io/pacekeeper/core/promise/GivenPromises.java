@@ -74,13 +74,12 @@ public final class GivenPromises {
 
   /** Forgets all other incarnations. */
   public void retain(Set<String> holders) {
-    given.forEach(
-        (holder, last) -> {
-          if (!holders.contains(holder)
-              && (forgottenNanos == null || last.nanos() - forgottenNanos > 0)) {
-            forgottenNanos = last.nanos();
-          }
-        });
+    given.forEach((holder, last) -> {
+      if (!holders.contains(holder)
+          && (forgottenNanos == null || last.nanos() - forgottenNanos > 0)) {
+        forgottenNanos = last.nanos();
+      }
+    });
     given.keySet().retainAll(holders);
   }
 }

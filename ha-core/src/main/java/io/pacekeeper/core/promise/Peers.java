@@ -52,11 +52,10 @@ public final class Peers {
     }
     peers
         .values()
-        .removeIf(
-            peer ->
-                !peer.member
-                    && !needed.contains(peer.incarnation)
-                    && nowNanos - peer.heardNanos > keepNanos);
+        .removeIf(peer ->
+            !peer.member
+                && !needed.contains(peer.incarnation)
+                && nowNanos - peer.heardNanos > keepNanos);
   }
 
   /** Returns how the peers of a node are reached, by incarnation. */

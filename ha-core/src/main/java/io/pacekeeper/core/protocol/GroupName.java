@@ -22,13 +22,12 @@ public final class GroupName {
       return List.of(name);
     }
     Multimap<Integer, String> members = TreeMultimap.create();
-    resources.forEach(
-        (id, one) -> {
-          GroupMembership group = one.group();
-          if (group != null && group.name().equals(name)) {
-            members.put(group.position(), id);
-          }
-        });
+    resources.forEach((id, one) -> {
+      GroupMembership group = one.group();
+      if (group != null && group.name().equals(name)) {
+        members.put(group.position(), id);
+      }
+    });
     return members.isEmpty() ? List.of(name) : List.copyOf(members.values());
   }
 
@@ -40,13 +39,12 @@ public final class GroupName {
   /** Returns {@link #last} of each group, in one pass. */
   public static Map<String, String> lastMembers(Map<String, ResourceDefinition> resources) {
     Map<String, Map<String, ResourceDefinition>> groups = new HashMap<>();
-    resources.forEach(
-        (id, one) -> {
-          GroupMembership group = one.group();
-          if (group != null && !resources.containsKey(group.name())) {
-            groups.computeIfAbsent(group.name(), name -> new HashMap<>()).put(id, one);
-          }
-        });
+    resources.forEach((id, one) -> {
+      GroupMembership group = one.group();
+      if (group != null && !resources.containsKey(group.name())) {
+        groups.computeIfAbsent(group.name(), name -> new HashMap<>()).put(id, one);
+      }
+    });
     return Map.copyOf(Maps.transformEntries(groups, GroupName::last));
   }
 }

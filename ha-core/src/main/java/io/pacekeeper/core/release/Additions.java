@@ -128,11 +128,9 @@ final class Additions {
     long checkpoints = sum(unit, this::addedCheckpoints);
     boolean uses =
         unit.stream()
-            .anyMatch(
-                id ->
-                    addedInstances(id) > 0
-                        && (withCheckpoints.contains(id)
-                            || (service(id).isSharded() && had(id) == 0)));
+            .anyMatch(id ->
+                addedInstances(id) > 0
+                    && (withCheckpoints.contains(id) || (service(id).isSharded() && had(id) == 0)));
     usesCheckpoints |= uses;
     String name = name(unit);
     String renumbering = renumbering(unit);

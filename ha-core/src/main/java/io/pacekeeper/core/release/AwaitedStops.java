@@ -53,26 +53,25 @@ final class AwaitedStops {
     next.values().forEach(one -> ending.addAll(one.withheld()));
     Map<String, ResourceKind> ranAs = KindsInForce.inGroups(before);
     Map<String, ResourceKind> runsAs = KindsInForce.inGroups(after);
-    before.forEach(
-        (id, former) -> {
-          ResourceDefinition service = after.get(id);
-          GroupMembership group = former.group();
-          if (service == null
-              || !ResourceKind.of(former).equals(ResourceKind.of(service))
-              || (!ending.contains(id) && !Objects.equals(ranAs.get(id), runsAs.get(id)))) {
-            ending.add(id);
-            if (service != null && active.contains(id)) {
-              awaited.add(id);
-            }
-          } else if (ending.contains(id)
-              && active.contains(id)
-              && group != null
-              && service.group() == null
-              && leftAlone.contains(group.name())) {
-            // Outside its group, the maintenance would not hold for it.
-            awaited.add(id);
-          }
-        });
+    before.forEach((id, former) -> {
+      ResourceDefinition service = after.get(id);
+      GroupMembership group = former.group();
+      if (service == null
+          || !ResourceKind.of(former).equals(ResourceKind.of(service))
+          || (!ending.contains(id) && !Objects.equals(ranAs.get(id), runsAs.get(id)))) {
+        ending.add(id);
+        if (service != null && active.contains(id)) {
+          awaited.add(id);
+        }
+      } else if (ending.contains(id)
+          && active.contains(id)
+          && group != null
+          && service.group() == null
+          && leftAlone.contains(group.name())) {
+        // Outside its group, the maintenance would not hold for it.
+        awaited.add(id);
+      }
+    });
   }
 
   boolean isEmpty() {
@@ -105,22 +104,20 @@ final class AwaitedStops {
         new HashSet<>(Sets.union(chosen.withheld(), Sets.intersection(ending, tied)));
     Set<String> groups = new Release(name, former).groups().keySet();
     Maps.filterKeys(former.resources(), tied::contains)
-        .forEach(
-            (id, service) -> {
-              services.put(id, service);
-              if (former.withheld().contains(id)) {
-                withheld.add(id);
-              }
-            });
+        .forEach((id, service) -> {
+          services.put(id, service);
+          if (former.withheld().contains(id)) {
+            withheld.add(id);
+          }
+        });
     // New services are wanted already, so that the status misses them.
     Maps.filterKeys(chosen.resources(), tied::contains)
-        .forEach(
-            (id, service) -> {
-              if (!before.containsKey(id) && !groups.contains(id)) {
-                services.put(id, DefinitionChanges.withGroup(service, null));
-                withheld.add(id);
-              }
-            });
+        .forEach((id, service) -> {
+          if (!before.containsKey(id) && !groups.contains(id)) {
+            services.put(id, DefinitionChanges.withGroup(service, null));
+            withheld.add(id);
+          }
+        });
     return new Application(
         chosen.version(),
         services,

@@ -108,12 +108,11 @@ final class Candidates {
     List<Release> releases = new ArrayList<>();
     config
         .applications()
-        .forEach(
-            (name, application) -> {
-              if (!name.equals(ConfigDocument.ADMINISTRATOR)) {
-                releases.add(new Release(name, application.without(application.withheld())));
-              }
-            });
+        .forEach((name, application) -> {
+          if (!name.equals(ConfigDocument.ADMINISTRATOR)) {
+            releases.add(new Release(name, application.without(application.withheld())));
+          }
+        });
     return releases;
   }
 
@@ -149,10 +148,9 @@ final class Candidates {
     return release.version() < version(application)
         && (versions.containsKey(application)
             || known.stream()
-                .anyMatch(
-                    other ->
-                        other.application().equals(application)
-                            && other.version() == version(application)));
+                .anyMatch(other ->
+                    other.application().equals(application)
+                        && other.version() == version(application)));
   }
 
   /** What is in force stays while a node runs it. Otherwise the oldest declaration wins. */
@@ -160,13 +158,9 @@ final class Candidates {
     record Ranked(Release release, boolean differs, long missingProperties, int properties) {}
     List<Release> ranked =
         releases.stream()
-            .map(
-                one ->
-                    new Ranked(
-                        one,
-                        inForce.contradicts(one),
-                        missingProperties(one),
-                        one.properties().size()))
+            .map(one ->
+                new Ranked(
+                    one, inForce.contradicts(one), missingProperties(one), one.properties().size()))
             .sorted(
                 Comparator.comparing(Ranked::differs)
                     .thenComparingLong(Ranked::missingProperties)

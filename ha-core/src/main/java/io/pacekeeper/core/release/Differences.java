@@ -51,15 +51,14 @@ public final class Differences {
   }
 
   private <T> void compare(String kind, Map<String, T> there, Map<String, T> own) {
-    own.forEach(
-        (id, declaration) -> {
-          if (!declaration.equals(there.get(id))) {
-            different.add(kind + id);
-          }
-          if (!there.containsKey(id)) {
-            added.add(kind + id);
-          }
-        });
+    own.forEach((id, declaration) -> {
+      if (!declaration.equals(there.get(id))) {
+        different.add(kind + id);
+      }
+      if (!there.containsKey(id)) {
+        added.add(kind + id);
+      }
+    });
   }
 
   /** Returns what the node is to be told, or null if all that it declares is in force. */
@@ -158,9 +157,8 @@ public final class Differences {
     return different.isEmpty()
         || !inForce.withheld().isEmpty()
         || all.stream()
-            .anyMatch(
-                other ->
-                    other.application().equals(document.application())
-                        && !other.declaresTheSameAs(document));
+            .anyMatch(other ->
+                other.application().equals(document.application())
+                    && !other.declaresTheSameAs(document));
   }
 }

@@ -86,12 +86,11 @@ final class FencingChoice {
     List<Map<String, T>> holders =
         Stream.concat(running.stream(), unconfirmed.stream()).map(part).toList();
     part.apply(inForce)
-        .forEach(
-            (id, value) -> {
-              if (holders.stream().anyMatch(one -> value.equals(one.get(id)))) {
-                chosen.put(id, value);
-              }
-            });
+        .forEach((id, value) -> {
+          if (holders.stream().anyMatch(one -> value.equals(one.get(id)))) {
+            chosen.put(id, value);
+          }
+        });
     running.forEach(one -> part.apply(one).forEach(chosen::putIfAbsent));
     for (Application one : down) {
       Maps.filterKeys(part.apply(inForce), part.apply(one)::containsKey)

@@ -42,17 +42,14 @@ final class Numbers {
           .map(member -> numbers.get(member.id()))
           .filter(Objects::nonNull)
           .findFirst()
-          .ifPresent(
-              number ->
-                  members.stream()
-                      .filter(ResourceDefinition::isGloballyUnique)
-                      .forEach(member -> numbers.putIfAbsent(member.id(), number)));
+          .ifPresent(number ->
+              members.stream()
+                  .filter(ResourceDefinition::isGloballyUnique)
+                  .forEach(member -> numbers.putIfAbsent(member.id(), number)));
     }
     SortedMap<String, ResourceDefinition> services = new TreeMap<>(declared.resources());
-    numbers.forEach(
-        (id, number) ->
-            services.computeIfPresent(
-                id, (same, one) -> DefinitionChanges.withNumbers(one, number)));
+    numbers.forEach((id, number) ->
+        services.computeIfPresent(id, (same, one) -> DefinitionChanges.withNumbers(one, number)));
     return new Release(
         document.application(),
         new Application(

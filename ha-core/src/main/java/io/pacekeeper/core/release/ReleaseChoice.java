@@ -135,11 +135,10 @@ final class ReleaseChoice {
     Map<String, String> next = chosen.properties(release.application());
     inForce
         .properties(release.application())
-        .forEach(
-            (name, value) -> {
-              if (release.properties().containsKey(name)) {
-                next.putIfAbsent(name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (release.properties().containsKey(name)) {
+            next.putIfAbsent(name, value);
+          }
+        });
   }
 }

@@ -27,10 +27,9 @@ public final class Rollback {
     if (inForce == null
         || inForce.version() <= version
         || running.stream()
-            .noneMatch(
-                one ->
-                    one.application().equals(down.application())
-                        && one.declarations().version() == version)) {
+            .noneMatch(one ->
+                one.application().equals(down.application())
+                    && one.declarations().version() == version)) {
       return Set.of();
     }
     Set<String> missed = new HashSet<>(down.declarations().resources().keySet());

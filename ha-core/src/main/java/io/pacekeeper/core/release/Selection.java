@@ -40,14 +40,13 @@ final class Selection {
     Selection inForce = new Selection();
     config
         .applications()
-        .forEach(
-            (name, application) -> {
-              if (!name.equals(ConfigDocument.ADMINISTRATOR)) {
-                Release release = new Release(name, application);
-                release.services().values().forEach(service -> inForce.add(name, service));
-                inForce.properties(name).putAll(release.properties());
-              }
-            });
+        .forEach((name, application) -> {
+          if (!name.equals(ConfigDocument.ADMINISTRATOR)) {
+            Release release = new Release(name, application);
+            release.services().values().forEach(service -> inForce.add(name, service));
+            inForce.properties(name).putAll(release.properties());
+          }
+        });
     return inForce;
   }
 
@@ -136,25 +135,23 @@ final class Selection {
     Set<String> disputed = new HashSet<>();
     release
         .groups()
-        .forEach(
-            (name, members) -> {
-              Set<String> ids = new HashSet<>();
-              members.forEach(member -> ids.add(member.id()));
-              if (services(release.application()).containsKey(name)
-                  && !release.services().containsKey(name)) {
-                disputed.add(name);
-              }
-              groups
-                  .row(name)
-                  .forEach(
-                      (application, others) -> {
-                        boolean apart = !application.equals(release.application());
-                        boolean same = ids.equals(others) || onlyAppends(members, others, mayJoin);
-                        if (!same && !(apart && canJoin(members, ids, others))) {
-                          disputed.add(name);
-                        }
-                      });
-            });
+        .forEach((name, members) -> {
+          Set<String> ids = new HashSet<>();
+          members.forEach(member -> ids.add(member.id()));
+          if (services(release.application()).containsKey(name)
+              && !release.services().containsKey(name)) {
+            disputed.add(name);
+          }
+          groups
+              .row(name)
+              .forEach((application, others) -> {
+                boolean apart = !application.equals(release.application());
+                boolean same = ids.equals(others) || onlyAppends(members, others, mayJoin);
+                if (!same && !(apart && canJoin(members, ids, others))) {
+                  disputed.add(name);
+                }
+              });
+        });
     return disputed;
   }
 

@@ -122,9 +122,8 @@ final class ClusterParts implements MoveTrials {
   private void read(Cib part) {
     for (NodeState node : part.nodes().values()) {
       node.resources()
-          .forEach(
-              (name, state) ->
-                  reports.put(InstanceName.resource(name), new Report(node.name(), name, state)));
+          .forEach((name, state) ->
+              reports.put(InstanceName.resource(name), new Report(node.name(), name, state)));
     }
   }
 
@@ -143,11 +142,10 @@ final class ClusterParts implements MoveTrials {
       }
     }
     SortedMap<String, NodeState> nodes = new TreeMap<>(start.nodes());
-    nodes.replaceAll(
-        (name, node) ->
-            node.withOnly(
-                new TreeSet<>(Sets.intersection(ids, node.agents())),
-                states.getOrDefault(name, new TreeMap<>())));
+    nodes.replaceAll((name, node) ->
+        node.withOnly(
+            new TreeSet<>(Sets.intersection(ids, node.agents())),
+            states.getOrDefault(name, new TreeMap<>())));
     return new Cib(
         start.options(),
         resources,

@@ -297,17 +297,16 @@ public final class Rebalancing {
     Map<String, String> homes = new TreeMap<>();
     for (NodeState node : cib.nodes().values()) {
       node.resources()
-          .forEach(
-              (name, state) -> {
-                ResourceDefinition definition = cib.resources().get(name);
-                if (state.phase().isPossiblyActive()) {
-                  homes.put(
-                      definition != null && definition.isAnonymousClone()
-                          ? name + " " + node.name() + " " + state.promotion().stage()
-                          : name,
-                      node.name());
-                }
-              });
+          .forEach((name, state) -> {
+            ResourceDefinition definition = cib.resources().get(name);
+            if (state.phase().isPossiblyActive()) {
+              homes.put(
+                  definition != null && definition.isAnonymousClone()
+                      ? name + " " + node.name() + " " + state.promotion().stage()
+                      : name,
+                  node.name());
+            }
+          });
     }
     return homes;
   }
@@ -332,13 +331,12 @@ public final class Rebalancing {
     for (NodeState node : of.nodes().values()) {
       sums.put(node.name(), strategy() == PlacementStrategy.BALANCED ? -sum(node.capacity()) : 0);
       node.resources()
-          .forEach(
-              (name, state) -> {
-                ResourceDefinition definition = of.resources().get(InstanceName.resource(name));
-                if (definition != null && state.phase().isPossiblyActive()) {
-                  sums.merge(node.name(), weight(definition), Long::sum);
-                }
-              });
+          .forEach((name, state) -> {
+            ResourceDefinition definition = of.resources().get(InstanceName.resource(name));
+            if (definition != null && state.phase().isPossiblyActive()) {
+              sums.merge(node.name(), weight(definition), Long::sum);
+            }
+          });
     }
     return sums;
   }

@@ -95,12 +95,11 @@ record Survey(Set<String> unsettled, Recording counts, int passes) {
       names.addAll(node.released().keySet());
       names.addAll(node.restarting());
       node.resources()
-          .forEach(
-              (name, state) -> {
-                if (!isCalm(state) || !cib.resources().containsKey(InstanceName.resource(name))) {
-                  names.add(name);
-                }
-              });
+          .forEach((name, state) -> {
+            if (!isCalm(state) || !cib.resources().containsKey(InstanceName.resource(name))) {
+              names.add(name);
+            }
+          });
       if (node.resources().values().stream().anyMatch(Survey::closesItsNode)) {
         names.addAll(cib.resources().keySet());
       }

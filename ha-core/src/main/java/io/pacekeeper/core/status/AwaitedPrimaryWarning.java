@@ -73,10 +73,9 @@ final class AwaitedPrimaryWarning {
     String remedy =
         wayBack(index.nodes.get(awaited))
             + wayOut(last, replicas, index)
-                .map(
-                    move ->
-                        " or, if you accept the loss of the writes that the replica on %s lacks, run %s"
-                            .formatted(move.to(), move.command()))
+                .map(move ->
+                    " or, if you accept the loss of the writes that the replica on %s lacks, run %s"
+                        .formatted(move.to(), move.command()))
                 .orElse("");
     return Problem.of(cause, remedy);
   }
@@ -101,14 +100,13 @@ final class AwaitedPrimaryWarning {
         .filter(replica -> replica.node() != index.node(last.node()) && replica.score() >= 0)
         .filter(replica -> replica.isStarted() || !replicas.leaders().isEmpty())
         .max(Comparator.comparing(Replica::isStarted).thenComparingLong(Replica::score))
-        .map(
-            replica ->
-                new Move(
-                    replica.isStarted()
-                        ? last.resource()
-                        : index.resources.get(Iterables.getLast(replicas.leaders())).id(),
-                    last.node(),
-                    index.nodeName(replica.node()),
-                    replica.isStarted()));
+        .map(replica ->
+            new Move(
+                replica.isStarted()
+                    ? last.resource()
+                    : index.resources.get(Iterables.getLast(replicas.leaders())).id(),
+                last.node(),
+                index.nodeName(replica.node()),
+                replica.isStarted()));
   }
 }

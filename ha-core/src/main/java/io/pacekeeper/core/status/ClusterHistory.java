@@ -144,13 +144,11 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
   static List<DepartedNode> departed(DocumentSet documents) {
     HistoryDocument history = documents.get(DocumentKey.HISTORY, HistoryDocument.class);
     List<DepartedNode> departed = new ArrayList<>(history == null ? List.of() : history.departed());
-    departed.removeIf(
-        one -> {
-          ReportDocument report =
-              documents.get(DocumentKey.report(one.node()), ReportDocument.class);
-          ActivationLog log = report == null ? null : report.log();
-          return log != null && log.begun().equals(one.log().begun());
-        });
+    departed.removeIf(one -> {
+      ReportDocument report = documents.get(DocumentKey.report(one.node()), ReportDocument.class);
+      ActivationLog log = report == null ? null : report.log();
+      return log != null && log.begun().equals(one.log().begun());
+    });
     return departed;
   }
 

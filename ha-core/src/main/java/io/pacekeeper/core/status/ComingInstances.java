@@ -91,12 +91,11 @@ final class ComingInstances {
     ResourceDefinition definition = cib.resources().get(id);
     boolean managed = definition == null || cib.manages(definition);
     return cib.nodes().values().stream()
-        .allMatch(
-            node ->
-                node.instances(id)
-                    .filter(state -> state.phase().isPossiblyActive())
-                    .allMatch(
-                        state -> managed && !node.maintenance() && state.phase() != Phase.BLOCKED));
+        .allMatch(node ->
+            node.instances(id)
+                .filter(state -> state.phase().isPossiblyActive())
+                .allMatch(
+                    state -> managed && !node.maintenance() && state.phase() != Phase.BLOCKED));
   }
 
   private Iterator<PlayedDecision> decisions() {
@@ -116,17 +115,16 @@ final class ComingInstances {
     code.addAll(replaced);
     SortedMap<String, ResourceState> states = new TreeMap<>(node.resources());
     node.resources()
-        .forEach(
-            (name, state) -> {
-              if (hasFailedToActivate(state) || new FailingInstances(cib, now).has(name, node)) {
-                code.remove(InstanceName.resource(name));
-                if (state.phase() != Phase.FAILED && state.phase() != Phase.BLOCKED) {
-                  states.put(name, state.after(Operation.STOP));
-                }
-              } else if (state.phase() == Phase.UNKNOWN && state.failedProbe() == null) {
-                states.put(name, state.after(Operation.STOP));
-              }
-            });
+        .forEach((name, state) -> {
+          if (hasFailedToActivate(state) || new FailingInstances(cib, now).has(name, node)) {
+            code.remove(InstanceName.resource(name));
+            if (state.phase() != Phase.FAILED && state.phase() != Phase.BLOCKED) {
+              states.put(name, state.after(Operation.STOP));
+            }
+          } else if (state.phase() == Phase.UNKNOWN && state.failedProbe() == null) {
+            states.put(name, state.after(Operation.STOP));
+          }
+        });
     return new NodeState(
         node.name(),
         node.membership() == Membership.PENDING ? Membership.ONLINE : node.membership(),

@@ -22,11 +22,10 @@ final class CrashedPrimary {
     }
     boolean succeeded =
         cib.nodes().values().stream()
-            .anyMatch(
-                other ->
-                    other.membership() == NodeState.Membership.ONLINE
-                        && !other.name().equals(node.name())
-                        && other.resource(id).isPossiblyPromoted());
+            .anyMatch(other ->
+                other.membership() == NodeState.Membership.ONLINE
+                    && !other.name().equals(node.name())
+                    && other.resource(id).isPossiblyPromoted());
     return succeeded
         ? "run pk-paf rewind %s on %s".formatted(id, node.name())
         : "if no other host has been the primary since, run pk-paf start %s on %s"

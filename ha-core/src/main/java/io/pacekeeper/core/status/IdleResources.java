@@ -75,12 +75,11 @@ record IdleResources(Set<String> removed, Set<String> withoutCode) {
     }
     for (NodeState node : cib.nodes().values()) {
       node.resources()
-          .forEach(
-              (name, state) -> {
-                if (state.phase().isPossiblyActive()) {
-                  inactive.remove(InstanceName.resource(name));
-                }
-              });
+          .forEach((name, state) -> {
+            if (state.phase().isPossiblyActive()) {
+              inactive.remove(InstanceName.resource(name));
+            }
+          });
     }
     return inactive;
   }

@@ -63,11 +63,10 @@ final class LeaseAges {
     return notice != null
         && notice.startsWith(StoredText.AWAITS_OTHERS)
         && documents.stream()
-            .anyMatch(
-                one ->
-                    one.document() instanceof LeaseDocument lease
-                        && !lease.state().isOver()
-                        && age.compareTo(lease.longestWait()) < 0);
+            .anyMatch(one ->
+                one.document() instanceof LeaseDocument lease
+                    && !lease.state().isOver()
+                    && age.compareTo(lease.longestWait()) < 0);
   }
 
   /**
@@ -81,10 +80,9 @@ final class LeaseAges {
   /** A session can outlast its lease. Such a node is shown as if that session had ended. */
   List<Stored> withoutLostMembers(Collection<Stored> documents) {
     return documents.stream()
-        .filter(
-            one ->
-                one.key().kind() != DocumentKey.Kind.MEMBER
-                    || stale.get(one.key().node()) != Freshness.TOO_OLD)
+        .filter(one ->
+            one.key().kind() != DocumentKey.Kind.MEMBER
+                || stale.get(one.key().node()) != Freshness.TOO_OLD)
         .toList();
   }
 
@@ -109,19 +107,17 @@ final class LeaseAges {
   }
 
   void addTo(Warnings warnings) {
-    waiting.forEach(
-        (node, member) ->
-            warnings.add(
-                Warning.Kind.STORE,
-                node,
-                Problem.stored(String.valueOf(member.notice())).after(node + ": ")));
+    waiting.forEach((node, member) ->
+        warnings.add(
+            Warning.Kind.STORE,
+            node,
+            Problem.stored(String.valueOf(member.notice())).after(node + ": ")));
     Sets.difference(stale.keySet(), waiting.keySet())
-        .forEach(
-            node ->
-                warnings.add(
-                    Warning.Kind.LEASE,
-                    node,
-                    "%s has not renewed its lease since %s".formatted(node, lastWrite(node)),
-                    LeaseWarnings.REMEDY));
+        .forEach(node ->
+            warnings.add(
+                Warning.Kind.LEASE,
+                node,
+                "%s has not renewed its lease since %s".formatted(node, lastWrite(node)),
+                LeaseWarnings.REMEDY));
   }
 }

@@ -37,23 +37,22 @@ final class LeaseWarnings {
         }
       }
     }
-    newest.forEach(
-        (node, entry) -> {
-          LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
-          if (lease != null
-              && lease.state() == LeaseDocument.State.HELD
-              && documents.has(DocumentKey.member(node))
-              && !entry.goodNews()
-              && now.isBefore(entry.at().plus(lease.length()).plus(SLACK))) {
-            warnings.add(
-                Warning.Kind.LEASE,
-                node,
-                Problem.brief(
-                    "%s, as %s saw at %s"
-                        .formatted(
-                            entry.text(), entry.dc(), entry.at().truncatedTo(ChronoUnit.SECONDS)),
-                    REMEDY));
-          }
-        });
+    newest.forEach((node, entry) -> {
+      LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+      if (lease != null
+          && lease.state() == LeaseDocument.State.HELD
+          && documents.has(DocumentKey.member(node))
+          && !entry.goodNews()
+          && now.isBefore(entry.at().plus(lease.length()).plus(SLACK))) {
+        warnings.add(
+            Warning.Kind.LEASE,
+            node,
+            Problem.brief(
+                "%s, as %s saw at %s"
+                    .formatted(
+                        entry.text(), entry.dc(), entry.at().truncatedTo(ChronoUnit.SECONDS)),
+                REMEDY));
+      }
+    });
   }
 }

@@ -23,10 +23,9 @@ final class LeftAloneExplanation {
     for (NodeState node : cib.nodes().values()) {
       boolean here =
           node.resources().entrySet().stream()
-              .anyMatch(
-                  entry ->
-                      InstanceName.resource(entry.getKey()).equals(resource)
-                          && entry.getValue().phase().isPossiblyActive());
+              .anyMatch(entry ->
+                  InstanceName.resource(entry.getKey()).equals(resource)
+                      && entry.getValue().phase().isPossiblyActive());
       if (here) {
         places.add(node.name());
       }

@@ -54,19 +54,18 @@ final class LeftoverWarnings {
 
   private static void addFailedProbes(Cib cib, NodeState node, Warnings warnings) {
     node.resources()
-        .forEach(
-            (id, state) -> {
-              Failure probe = state.isUnprobed() ? FailedProbes.find(node.resources(), id) : null;
-              if (probe != null) {
-                warnings.add(
-                    Warning.Kind.BLOCKED,
-                    node.name(),
-                    "%s is blocked, because %s cannot tell whether it runs there: %s"
-                        .formatted(id, node.name(), probe.reason()),
-                    Objects.requireNonNullElse(
-                        CrashedPrimary.remedy(cib, id, node, probe),
-                        FailedProbes.remedy(id, node.name())));
-              }
-            });
+        .forEach((id, state) -> {
+          Failure probe = state.isUnprobed() ? FailedProbes.find(node.resources(), id) : null;
+          if (probe != null) {
+            warnings.add(
+                Warning.Kind.BLOCKED,
+                node.name(),
+                "%s is blocked, because %s cannot tell whether it runs there: %s"
+                    .formatted(id, node.name(), probe.reason()),
+                Objects.requireNonNullElse(
+                    CrashedPrimary.remedy(cib, id, node, probe),
+                    FailedProbes.remedy(id, node.name())));
+          }
+        });
   }
 }

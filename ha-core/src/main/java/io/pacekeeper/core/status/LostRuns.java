@@ -80,11 +80,10 @@ final class LostRuns {
     return cib.resources().values().stream()
         .filter(one -> one.handling().job())
         .map(ResourceDefinition::id)
-        .filter(
-            job -> {
-              ResourceState state = report.resources().get(job);
-              return state != null && state.phase().isPossiblyActive();
-            });
+        .filter(job -> {
+          ResourceState state = report.resources().get(job);
+          return state != null && state.phase().isPossiblyActive();
+        });
   }
 
   /** Returns when a grace ends, or null if it has not begun or is over. */

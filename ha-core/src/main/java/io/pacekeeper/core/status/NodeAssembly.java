@@ -94,10 +94,8 @@ record NodeAssembly(
   static List<ClusterStatus.Claim> claims(Collection<Claim> claims, Instant now) {
     return Claim.holding(claims, now).stream()
         .filter(claim -> !claim.equals(NodeDocument.unnamed()))
-        .map(
-            claim ->
-                new ClusterStatus.Claim(
-                    claim.owner(), claim.reason(), claim.since(), claim.until()))
+        .map(claim ->
+            new ClusterStatus.Claim(claim.owner(), claim.reason(), claim.since(), claim.until()))
         .toList();
   }
 }

@@ -81,10 +81,8 @@ final class NodeNotices {
         && Sets.intersection(
                 declared.declarations().resources().keySet(), inForce.resources().keySet())
             .stream()
-            .allMatch(
-                id ->
-                    running.stream()
-                        .anyMatch(one -> one.declarations().resources().containsKey(id)));
+            .allMatch(id ->
+                running.stream().anyMatch(one -> one.declarations().resources().containsKey(id)));
   }
 
   private @Nullable DeclaredDocument declared(String node) {

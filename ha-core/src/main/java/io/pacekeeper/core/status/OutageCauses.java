@@ -138,13 +138,12 @@ final class OutageCauses {
       // The status is needed most when the scheduler fails, so it must not fail with it.
     }
     List<InstanceCount> explained = new ArrayList<>(counts);
-    explained.replaceAll(
-        count -> {
-          Cause cause = causes.get(roots.get(count));
-          return cause != null
-              ? count.because(cause.words(), cause.remedy())
-              : count.missing() > 0 ? count.because(null, "see pk resource explain") : count;
-        });
+    explained.replaceAll(count -> {
+      Cause cause = causes.get(roots.get(count));
+      return cause != null
+          ? count.because(cause.words(), cause.remedy())
+          : count.missing() > 0 ? count.because(null, "see pk resource explain") : count;
+    });
     return explained;
   }
 
@@ -272,10 +271,9 @@ final class OutageCauses {
   private String subject(InstanceCount count) {
     return IntStream.range(0, count.numbered() && count.active() > 0 ? count.wanted() : 0)
         .mapToObj(number -> InstanceName.of(count.resource(), number))
-        .filter(
-            name ->
-                cib.nodes().values().stream()
-                    .noneMatch(node -> node.resource(name).phase().isPossiblyActive()))
+        .filter(name ->
+            cib.nodes().values().stream()
+                .noneMatch(node -> node.resource(name).phase().isPossiblyActive()))
         .filter(name -> ShardPlacement.isShard(name, cib.resources()))
         .findFirst()
         .orElse(count.resource());

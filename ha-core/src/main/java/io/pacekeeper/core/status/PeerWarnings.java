@@ -51,11 +51,10 @@ final class PeerWarnings {
     Set<String> witnesses = lease.witnesses().listed().keySet();
     if (!witnesses.isEmpty()
         && witnesses.stream()
-            .noneMatch(
-                one ->
-                    documents.has(DocumentKey.member(one))
-                        || ages.waiting(one) != null
-                        || documents.isGone(one))) {
+            .noneMatch(one ->
+                documents.has(DocumentKey.member(one))
+                    || ages.waiting(one) != null
+                    || documents.isGone(one))) {
       warnings.add(
           Warning.Kind.FENCING,
           node,

@@ -25,17 +25,15 @@ record PlacementAssembly(EffectiveResources effective) {
   SortedMap<String, Capacity> capacity(NodeState node) {
     SortedMap<String, Integer> taken = new TreeMap<>();
     node.resources()
-        .forEach(
-            (name, state) -> {
-              ResourceDefinition definition =
-                  effective.definitions().get(InstanceName.resource(name));
-              if (definition != null && state.phase().isPossiblyActive()) {
-                definition
-                    .needs()
-                    .utilization()
-                    .forEach((what, amount) -> taken.merge(what, amount, Integer::sum));
-              }
-            });
+        .forEach((name, state) -> {
+          ResourceDefinition definition = effective.definitions().get(InstanceName.resource(name));
+          if (definition != null && state.phase().isPossiblyActive()) {
+            definition
+                .needs()
+                .utilization()
+                .forEach((what, amount) -> taken.merge(what, amount, Integer::sum));
+          }
+        });
     SortedMap<String, Capacity> capacity = new TreeMap<>();
     node.capacity()
         .forEach(

@@ -57,10 +57,9 @@ public final class PlannedWork {
   private static boolean allRest(String id, ClusterStatus status, Cib cib) {
     List<ClusterStatus.NodeStatus> able =
         status.nodes().stream()
-            .filter(
-                node ->
-                    node.membership() != ClusterStatus.Membership.ONLINE
-                        || hasCode(node.name(), id, cib))
+            .filter(node ->
+                node.membership() != ClusterStatus.Membership.ONLINE
+                    || hasCode(node.name(), id, cib))
             .toList();
     return !able.isEmpty() && able.stream().allMatch(node -> ends(node.details().standbyClaims()));
   }

@@ -114,16 +114,15 @@ final class PossibleInstances {
     Map<Key, Integer> active = new HashMap<>();
     for (NodeState node : supposed.nodes().values()) {
       node.resources()
-          .forEach(
-              (name, state) -> {
-                if (state.phase() == ResourceState.Phase.STARTED) {
-                  String resource = InstanceName.resource(name);
-                  active.merge(new Key(resource, false), 1, Integer::sum);
-                  if (state.isPossiblyPromoted()) {
-                    active.merge(new Key(resource, true), 1, Integer::sum);
-                  }
-                }
-              });
+          .forEach((name, state) -> {
+            if (state.phase() == ResourceState.Phase.STARTED) {
+              String resource = InstanceName.resource(name);
+              active.merge(new Key(resource, false), 1, Integer::sum);
+              if (state.isPossiblyPromoted()) {
+                active.merge(new Key(resource, true), 1, Integer::sum);
+              }
+            }
+          });
     }
     return active;
   }

@@ -83,10 +83,9 @@ final class Progress {
           report == null || report.log() == null ? List.of() : report.log().activations();
       if (ids.stream().flatMap(node::instances).anyMatch(state -> state.phase().isPossiblyActive())
           || activations.stream()
-              .anyMatch(
-                  activation ->
-                      ids.contains(InstanceName.resource(activation.resource()))
-                          && isRecent(activation.over()))) {
+              .anyMatch(activation ->
+                  ids.contains(InstanceName.resource(activation.resource()))
+                      && isRecent(activation.over()))) {
         return true;
       }
     }
@@ -124,12 +123,11 @@ final class Progress {
     return cib.nodes().values().stream()
         .flatMap(node -> node.resources().values().stream())
         .filter(state -> !state.waitsToBegin() && !ComingInstances.hasFailedToActivate(state))
-        .anyMatch(
-            state ->
-                state.phase() == ResourceState.Phase.STARTING
-                    || state.phase() == ResourceState.Phase.STOPPING
-                    || state.promotion().stage() == Stage.PROMOTING
-                    || state.promotion().stage() == Stage.DEMOTING);
+        .anyMatch(state ->
+            state.phase() == ResourceState.Phase.STARTING
+                || state.phase() == ResourceState.Phase.STOPPING
+                || state.promotion().stage() == Stage.PROMOTING
+                || state.promotion().stage() == Stage.DEMOTING);
   }
 
   /** A time far in the future is that of a wrong clock, and excuses nothing. */

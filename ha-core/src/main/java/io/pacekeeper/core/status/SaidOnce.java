@@ -41,9 +41,8 @@ final class SaidOnce {
     List<NodeCase> nodes = new ArrayList<>();
     for (NodeCase node : cases) {
       List<String> own = new ArrayList<>(steps(node));
-      own.removeIf(
-          step ->
-              isCommand(step) && ((remedy != null && remedy.contains(step)) || !said.add(step)));
+      own.removeIf(step ->
+          isCommand(step) && ((remedy != null && remedy.contains(step)) || !said.add(step)));
       nodes.add(
           new NodeCase(
               node.node(),

@@ -87,12 +87,9 @@ final class StandbyWarnings {
         .filter(ResourceDefinition::isPromotable)
         .map(one -> cib.graph().groups().around(one.id()))
         .distinct()
-        .forEach(
-            ids ->
-                check(
-                    ids.stream()
-                        .map(id -> Objects.requireNonNull(cib.resources().get(id)))
-                        .toList()));
+        .forEach(ids ->
+            check(
+                ids.stream().map(id -> Objects.requireNonNull(cib.resources().get(id))).toList()));
   }
 
   List<Problem> problems() {
@@ -135,11 +132,10 @@ final class StandbyWarnings {
     return cib.nodes().values().stream()
         .filter(node -> node.membership() == NodeState.Membership.ONLINE)
         // The names of numbered instances sort between "id" and "id;".
-        .flatMap(
-            node ->
-                node.resources().subMap(definition.id(), definition.id() + ";").entrySet().stream()
-                    .filter(one -> InstanceName.isOf(one.getKey(), definition.id()))
-                    .map(one -> new Instance(definition, one.getKey(), node, one.getValue())))
+        .flatMap(node ->
+            node.resources().subMap(definition.id(), definition.id() + ";").entrySet().stream()
+                .filter(one -> InstanceName.isOf(one.getKey(), definition.id()))
+                .map(one -> new Instance(definition, one.getKey(), node, one.getValue())))
         .filter(one -> one.state().phase() == Phase.STARTED);
   }
 

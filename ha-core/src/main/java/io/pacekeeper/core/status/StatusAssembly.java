@@ -220,14 +220,13 @@ record StatusAssembly(
       NodeReading reading = nodes.get(node.name());
       Set<String> ordered = reading == null ? Set.of() : reading.unreportedStarts();
       node.resources()
-          .forEach(
-              (id, state) -> {
-                if (state.phase().isPossiblyActive()) {
-                  active
-                      .computeIfAbsent(id, r -> new ArrayList<>())
-                      .add(activity(node, id, state, ordered.contains(id)));
-                }
-              });
+          .forEach((id, state) -> {
+            if (state.phase().isPossiblyActive()) {
+              active
+                  .computeIfAbsent(id, r -> new ArrayList<>())
+                  .add(activity(node, id, state, ordered.contains(id)));
+            }
+          });
     }
     active.values().forEach(places -> places.sort(CONFIRMED_FIRST));
     return active;
@@ -239,25 +238,23 @@ record StatusAssembly(
     Map<String, @Nullable String> applications = new HashMap<>();
     config
         .applications()
-        .forEach(
-            (name, application) ->
-                application.resources().keySet().forEach(id -> applications.putIfAbsent(id, name)));
+        .forEach((name, application) ->
+            application.resources().keySet().forEach(id -> applications.putIfAbsent(id, name)));
     NavigableSet<String> ids = new TreeSet<>(effective.definitions().keySet());
     ids.addAll(active.keySet());
     ids.addAll(wanted.absent());
     Map<String, SortedMap<String, Integer>> failcounts = new TreeMap<>();
     for (NodeState node : cib.nodes().values()) {
       node.resources()
-          .forEach(
-              (id, state) -> {
-                ResourceDefinition definition = definition(id);
-                if (state.failcount() > 0
-                    && (definition == null || !FailureTimeout.isExpired(definition, state, now))) {
-                  failcounts
-                      .computeIfAbsent(id, r -> new TreeMap<>())
-                      .put(node.name(), state.failcount());
-                }
-              });
+          .forEach((id, state) -> {
+            ResourceDefinition definition = definition(id);
+            if (state.failcount() > 0
+                && (definition == null || !FailureTimeout.isExpired(definition, state, now))) {
+              failcounts
+                  .computeIfAbsent(id, r -> new TreeMap<>())
+                  .put(node.name(), state.failcount());
+            }
+          });
     }
     // Numbered instances are listed instead of their resource.
     active.keySet().stream()
@@ -344,20 +341,19 @@ record StatusAssembly(
     List<FailedOperation> failures = new ArrayList<>();
     for (NodeState node : cib.nodes().values()) {
       node.resources()
-          .forEach(
-              (id, state) -> {
-                Failure failure = failureThatCounts(id, state);
-                if (failure != null) {
-                  failures.add(
-                      new FailedOperation(
-                          id,
-                          node.name(),
-                          failure.operation(),
-                          failure.reason(),
-                          failure.at(),
-                          state.failcount()));
-                }
-              });
+          .forEach((id, state) -> {
+            Failure failure = failureThatCounts(id, state);
+            if (failure != null) {
+              failures.add(
+                  new FailedOperation(
+                      id,
+                      node.name(),
+                      failure.operation(),
+                      failure.reason(),
+                      failure.at(),
+                      state.failcount()));
+            }
+          });
     }
     failures.sort(Comparator.comparing(FailedOperation::resource));
     return failures;
@@ -435,14 +431,12 @@ record StatusAssembly(
               .holdingBack(cib.resources().keySet()));
     }
     MultiplyActive.with(MultipleActive.BLOCK, cib)
-        .forEach(
-            (id, places) ->
-                warnings.add(
-                    Kind.BLOCKED,
-                    null,
-                    "%s is active on %s, and multiple-active is block".formatted(id, places),
-                    "stop it on all nodes but one with pk resource debug stop %s NODE"
-                        .formatted(id)));
+        .forEach((id, places) ->
+            warnings.add(
+                Kind.BLOCKED,
+                null,
+                "%s is active on %s, and multiple-active is block".formatted(id, places),
+                "stop it on all nodes but one with pk resource debug stop %s NODE".formatted(id)));
   }
 
   private void addAll(Warnings warnings, OutageCauses causes) {
@@ -517,14 +511,13 @@ record StatusAssembly(
                 .holdingBack(cib.resources().keySet()));
       }
       node.resources()
-          .forEach(
-              (id, state) -> {
-                if (isBlocked(state)) {
-                  warnings.add(Kind.BLOCKED, node.name(), blocked(id, state, node.name()));
-                } else if (state.outdated() && node.membership() == Membership.ONLINE) {
-                  warnings.add(Kind.RESOURCE, node.name(), waitsForRestart(id, node));
-                }
-              });
+          .forEach((id, state) -> {
+            if (isBlocked(state)) {
+              warnings.add(Kind.BLOCKED, node.name(), blocked(id, state, node.name()));
+            } else if (state.outdated() && node.membership() == Membership.ONLINE) {
+              warnings.add(Kind.RESOURCE, node.name(), waitsForRestart(id, node));
+            }
+          });
     }
   }
 
@@ -534,21 +527,16 @@ record StatusAssembly(
             standby ? Stream.of("its standby") : Stream.empty(),
             directives.locations().stream()
                 .filter(one -> one.holds(now) && node.equals(one.location().node()))
-                .map(
-                    one ->
-                        (one.location().score() < 0 ? "a ban" : "a move")
-                            + " of "
-                            + one.resource()))
+                .map(one ->
+                    (one.location().score() < 0 ? "a ban" : "a move") + " of " + one.resource()))
         .findFirst()
-        .ifPresent(
-            setting ->
-                warnings.add(
-                    Kind.MEMBERSHIP,
-                    node,
-                    "%s is offline, and the cluster does not forget it while %s lasts"
-                        .formatted(node, setting),
-                    "start its JVM or, if it is gone for good, run pk cluster node delete "
-                        + node));
+        .ifPresent(setting ->
+            warnings.add(
+                Kind.MEMBERSHIP,
+                node,
+                "%s is offline, and the cluster does not forget it while %s lasts"
+                    .formatted(node, setting),
+                "start its JVM or, if it is gone for good, run pk cluster node delete " + node));
   }
 
   private static Problem blocked(String name, ResourceState state, String node) {

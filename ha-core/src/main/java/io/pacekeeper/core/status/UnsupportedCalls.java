@@ -29,19 +29,17 @@ public final class UnsupportedCalls {
             "mount that folder without noexec, or choose another agent folder; the node's log has the error");
       }
       node.attributes()
-          .forEach(
-              (name, call) -> {
-                String instance =
-                    name.startsWith(ATTRIBUTE) ? name.substring(ATTRIBUTE.length()) : "";
-                if (node.resources().containsKey(instance)) {
-                  warnings.add(
-                      Warning.Kind.RESOURCE,
-                      node.name(),
-                      "%s may not work on %s, because its agent has called %s, which is not supported"
-                          .formatted(instance, node.name(), call),
-                      "change its parameters or its agent, and restart it");
-                }
-              });
+          .forEach((name, call) -> {
+            String instance = name.startsWith(ATTRIBUTE) ? name.substring(ATTRIBUTE.length()) : "";
+            if (node.resources().containsKey(instance)) {
+              warnings.add(
+                  Warning.Kind.RESOURCE,
+                  node.name(),
+                  "%s may not work on %s, because its agent has called %s, which is not supported"
+                      .formatted(instance, node.name(), call),
+                  "change its parameters or its agent, and restart it");
+            }
+          });
     }
   }
 }

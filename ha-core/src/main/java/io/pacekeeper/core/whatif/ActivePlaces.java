@@ -56,14 +56,13 @@ final class ActivePlaces {
     for (NodeState node : cib.nodes().values()) {
       if (node.membership() != Membership.OFFLINE) {
         node.resources()
-            .forEach(
-                (name, state) -> {
-                  if (state.phase().isPossiblyActive()) {
-                    places
-                        .computeIfAbsent(name, each -> new ArrayList<>(1))
-                        .add(new Place(node, state));
-                  }
-                });
+            .forEach((name, state) -> {
+              if (state.phase().isPossiblyActive()) {
+                places
+                    .computeIfAbsent(name, each -> new ArrayList<>(1))
+                    .add(new Place(node, state));
+              }
+            });
       }
     }
     // A possible place does not matter if the resource is known to be active elsewhere.
@@ -90,12 +89,11 @@ final class ActivePlaces {
   /** Returns where a resource or any of its instances is or could be active. */
   List<Place> allOf(String resource) {
     List<Place> all = new ArrayList<>();
-    places.forEach(
-        (name, of) -> {
-          if (InstanceName.resource(name).equals(resource)) {
-            all.addAll(of);
-          }
-        });
+    places.forEach((name, of) -> {
+      if (InstanceName.resource(name).equals(resource)) {
+        all.addAll(of);
+      }
+    });
     return all;
   }
 

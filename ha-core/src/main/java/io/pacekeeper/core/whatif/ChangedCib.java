@@ -198,13 +198,12 @@ record ChangedCib(Cib cib, List<String> lines) {
     }
     TreeSet<String> here = new TreeSet<>();
     node.resources()
-        .forEach(
-            (each, state) -> {
-              if (state.phase().isPossiblyActive()
-                  && (each.equals(name) || InstanceName.resource(each).equals(name))) {
-                here.add(each);
-              }
-            });
+        .forEach((each, state) -> {
+          if (state.phase().isPossiblyActive()
+              && (each.equals(name) || InstanceName.resource(each).equals(name))) {
+            here.add(each);
+          }
+        });
     if (here.isEmpty()) {
       throw new IllegalArgumentException(
           "%s is not active on %s; only an active resource can fail".formatted(name, node.name()));

@@ -63,22 +63,20 @@ public record PlayedCib(Cib cib, List<String> lines) {
       this.now = now;
       before = new TreeMap<>(cib.nodes());
       resources = cib.resources();
-      before.forEach(
-          (name, node) -> {
-            states.put(name, new TreeMap<>(node.resources()));
-            memberships.put(name, node.membership());
-          });
+      before.forEach((name, node) -> {
+        states.put(name, new TreeMap<>(node.resources()));
+        memberships.put(name, node.membership());
+      });
     }
 
     SortedMap<String, NodeState> nodes() {
       SortedMap<String, NodeState> nodes = new TreeMap<>();
-      before.forEach(
-          (name, node) ->
-              nodes.put(
-                  name,
-                  node.with(
-                      memberships.getOrDefault(name, node.membership()),
-                      states.getOrDefault(name, node.resources()))));
+      before.forEach((name, node) ->
+          nodes.put(
+              name,
+              node.with(
+                  memberships.getOrDefault(name, node.membership()),
+                  states.getOrDefault(name, node.resources()))));
       return nodes;
     }
 
@@ -93,16 +91,14 @@ public record PlayedCib(Cib cib, List<String> lines) {
           stops.add(List.of(it.resource(), it.node()));
         }
       }
-      states.forEach(
-          (node, resources) -> {
-            if (memberships.get(node) == Membership.ONLINE) {
-              resources.replaceAll(
-                  (name, state) ->
-                      stops.contains(List.of(name, node)) && state.phase() == Phase.STOPPING
-                          ? state
-                          : finished(name, node, state));
-            }
-          });
+      states.forEach((node, resources) -> {
+        if (memberships.get(node) == Membership.ONLINE) {
+          resources.replaceAll((name, state) ->
+              stops.contains(List.of(name, node)) && state.phase() == Phase.STOPPING
+                  ? state
+                  : finished(name, node, state));
+        }
+      });
     }
 
     private ResourceState finished(String name, String node, ResourceState state) {

@@ -75,13 +75,12 @@ final class SummaryLines {
     }
     all.values().forEach(summary::add);
     inspection.withheld().stream()
-        .map(
-            step ->
-                row(
-                    "Wait",
-                    step.resource(),
-                    word(step.operation()) + " " + step.node(),
-                    "something else is under way"))
+        .map(step ->
+            row(
+                "Wait",
+                step.resource(),
+                word(step.operation()) + " " + step.node(),
+                "something else is under way"))
         .forEach(summary.changes::add);
     inspection.held().entrySet().stream()
         .filter(held -> held.getValue().unsure())
@@ -159,11 +158,10 @@ final class SummaryLines {
 
   private boolean failed(String name, String node) {
     return places.of(name).stream()
-        .anyMatch(
-            place ->
-                place.node().name().equals(node)
-                    && place.state().phase() == Phase.FAILED
-                    && !place.state().outdated());
+        .anyMatch(place ->
+            place.node().name().equals(node)
+                && place.state().phase() == Phase.FAILED
+                && !place.state().outdated());
   }
 
   private boolean promoted(String name, String node) {

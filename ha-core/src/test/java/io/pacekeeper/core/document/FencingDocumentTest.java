@@ -93,26 +93,24 @@ class FencingDocumentTest {
     assertThatThrownBy(
             () -> new Request("i1", Scope.HOST, FencingAction.STATUS, "", "n1", Instant.EPOCH, 0))
         .hasMessage("a node is fenced by off or reboot, not by status");
-    assertThatThrownBy(
-            () ->
-                new FencingOptions(
-                    FencingAction.ON,
-                    FencingOptions.DEFAULTS.timeout(),
-                    1,
-                    true,
-                    FencingOptions.DEFAULTS.priorityDelay(),
-                    true))
+    assertThatThrownBy(() ->
+            new FencingOptions(
+                FencingAction.ON,
+                FencingOptions.DEFAULTS.timeout(),
+                1,
+                true,
+                FencingOptions.DEFAULTS.priorityDelay(),
+                true))
         .hasMessage("stonith-action is off or reboot, not on");
-    assertThatThrownBy(
-            () ->
-                new FencingOptions(
-                    FencingAction.OFF,
-                    FencingOptions.DEFAULTS.timeout(),
-                    1,
-                    true,
-                    FencingOptions.DEFAULTS.priorityDelay(),
-                    true,
-                    Means.DEVICE))
+    assertThatThrownBy(() ->
+            new FencingOptions(
+                FencingAction.OFF,
+                FencingOptions.DEFAULTS.timeout(),
+                1,
+                true,
+                FencingOptions.DEFAULTS.priorityDelay(),
+                true,
+                Means.DEVICE))
         .hasMessage("fencing is lease or companion, not device");
   }
 }

@@ -212,13 +212,12 @@ class FencingRequestsTest {
     bench.fence("n1").answer(FencingResult.unknown("it timed out"));
     assertThat(bench.stored("n1").attempts())
         .singleElement()
-        .satisfies(
-            attempt -> {
-              assertThat(attempt.device()).isEqualTo("ipmi");
-              assertThat(attempt.level()).isEqualTo(1);
-              assertThat(attempt.outcome()).isEqualTo(FencingResult.Outcome.UNKNOWN);
-              assertThat(attempt.detail()).isEqualTo("it timed out");
-            });
+        .satisfies(attempt -> {
+          assertThat(attempt.device()).isEqualTo("ipmi");
+          assertThat(attempt.level()).isEqualTo(1);
+          assertThat(attempt.outcome()).isEqualTo(FencingResult.Outcome.UNKNOWN);
+          assertThat(attempt.detail()).isEqualTo("it timed out");
+        });
     bench.takeWritten();
     bench.step();
     assertThat(bench.takeWritten()).as("writes while nothing happens").isZero();

@@ -113,12 +113,11 @@ final class LeaseExplorer {
       List<String> names = new ArrayList<>();
       decode
           .apply(worlds[parents[at]])
-          .next(
-              (how, world) -> {
-                if (world.code() == code) {
-                  names.add(how);
-                }
-              });
+          .next((how, world) -> {
+            if (world.code() == code) {
+              names.add(how);
+            }
+          });
       steps.add(0, names.get(0));
     }
     return steps;

@@ -66,9 +66,8 @@ final class GrownCluster {
     Cib before = atRest(parse(toString().replace(LATE, " standby")));
     Cib joined = parse(toString());
     SortedMap<String, NodeState> all = new TreeMap<>(joined.nodes());
-    all.replaceAll(
-        (name, node) ->
-            node.withResources(Objects.requireNonNull(before.nodes().get(name)).resources()));
+    all.replaceAll((name, node) ->
+        node.withResources(Objects.requireNonNull(before.nodes().get(name)).resources()));
     return atRest(
         joined.withNodes(all).withShards(new ShardPlacement(Set.of(), List.of(), delays)));
   }

@@ -149,11 +149,10 @@ class ManyShardsTest {
 
   private static List<Long> shares(Cib cib) {
     return cib.nodes().values().stream()
-        .map(
-            node ->
-                node.resources().values().stream()
-                    .filter(one -> one.phase().isPossiblyActive())
-                    .count())
+        .map(node ->
+            node.resources().values().stream()
+                .filter(one -> one.phase().isPossiblyActive())
+                .count())
         .toList();
   }
 }

@@ -165,11 +165,10 @@ class PacemakerComparisonTest {
     living.keySet().retainAll(cib.resources().keySet());
     living
         .values()
-        .removeIf(
-            name -> {
-              NodeState node = cib.nodes().get(name);
-              return node == null || node.membership() != Membership.ONLINE;
-            });
+        .removeIf(name -> {
+          NodeState node = cib.nodes().get(name);
+          return node == null || node.membership() != Membership.ONLINE;
+        });
     return living;
   }
 

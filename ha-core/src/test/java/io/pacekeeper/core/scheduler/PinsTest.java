@@ -253,11 +253,10 @@ class PinsTest {
 
   private static Cib withOnline(Cib cib, int size) {
     SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
-    nodes.replaceAll(
-        (name, node) ->
-            name.compareTo("n" + size) <= 0
-                ? node.with(Membership.ONLINE, node.resources())
-                : node.with(Membership.OFFLINE, new TreeMap<>()));
+    nodes.replaceAll((name, node) ->
+        name.compareTo("n" + size) <= 0
+            ? node.with(Membership.ONLINE, node.resources())
+            : node.with(Membership.OFFLINE, new TreeMap<>()));
     return cib.withNodes(nodes);
   }
 

@@ -36,15 +36,14 @@ class TransitionInvariantsTest {
 
   @Test
   void aResourceStartsOnlyAfterWhateverCouldBeActiveHasEnded() {
-    forEachCluster(
-        (cib, transition) -> {
-          for (Action action : transition.actions()) {
-            if (action instanceof ResourceAction start && start.operation() == Operation.START) {
-              assertThat(nodesThatEnd(transition, start))
-                  .containsAll(nodesWhereItCouldBe(cib, start.resource()));
-            }
-          }
-        });
+    forEachCluster((cib, transition) -> {
+      for (Action action : transition.actions()) {
+        if (action instanceof ResourceAction start && start.operation() == Operation.START) {
+          assertThat(nodesThatEnd(transition, start))
+              .containsAll(nodesWhereItCouldBe(cib, start.resource()));
+        }
+      }
+    });
   }
 
   private static Set<String> nodesThatEnd(Transition transition, ResourceAction start) {
@@ -74,77 +73,72 @@ class TransitionInvariantsTest {
 
   @Test
   void aResourceStartsAtMostOnceAndWhereItsCodeIsOnANodeThatTakesPart() {
-    forEachCluster(
-        (cib, transition) -> {
-          Set<String> started = new HashSet<>();
-          for (Action action : transition.actions()) {
-            if (action instanceof ResourceAction it) {
-              NodeState node = cib.nodes().get(it.node());
-              assertThat(node.membership()).isEqualTo(Membership.ONLINE);
-              if (it.operation() == Operation.START) {
-                assertThat(started.add(it.resource())).isTrue();
-                assertThat(node.agents()).contains(it.resource());
-                assertThat(node.standby() || node.leaving() || node.maintenance()).isFalse();
-                assertThat(transition.assignment()).containsEntry(it.resource(), it.node());
-              }
-            }
+    forEachCluster((cib, transition) -> {
+      Set<String> started = new HashSet<>();
+      for (Action action : transition.actions()) {
+        if (action instanceof ResourceAction it) {
+          NodeState node = cib.nodes().get(it.node());
+          assertThat(node.membership()).isEqualTo(Membership.ONLINE);
+          if (it.operation() == Operation.START) {
+            assertThat(started.add(it.resource())).isTrue();
+            assertThat(node.agents()).contains(it.resource());
+            assertThat(node.standby() || node.leaving() || node.maintenance()).isFalse();
+            assertThat(transition.assignment()).containsEntry(it.resource(), it.node());
           }
-        });
+        }
+      }
+    });
   }
 
   @Test
   void nothingIsDoneWithWhatIsUnknownBlockedOrOnAPendingNode() {
-    forEachCluster(
-        (cib, transition) -> {
-          for (Action action : transition.actions()) {
-            if (action instanceof ResourceAction it) {
-              for (NodeState node : cib.nodes().values()) {
-                Phase phase = node.resource(it.resource()).phase();
-                if (node.membership() == Membership.ONLINE) {
-                  assertThat(phase).isNotIn(Phase.UNKNOWN, Phase.BLOCKED);
-                } else if (node.membership() == Membership.PENDING) {
-                  assertThat(phase).isEqualTo(Phase.STOPPED);
-                }
-              }
+    forEachCluster((cib, transition) -> {
+      for (Action action : transition.actions()) {
+        if (action instanceof ResourceAction it) {
+          for (NodeState node : cib.nodes().values()) {
+            Phase phase = node.resource(it.resource()).phase();
+            if (node.membership() == Membership.ONLINE) {
+              assertThat(phase).isNotIn(Phase.UNKNOWN, Phase.BLOCKED);
+            } else if (node.membership() == Membership.PENDING) {
+              assertThat(phase).isEqualTo(Phase.STOPPED);
             }
           }
-        });
+        }
+      }
+    });
   }
 
   @Test
   void anActionWaitsOnlyForActionsBeforeIt() {
-    forEachCluster(
-        (cib, transition) -> {
-          for (int id = 0; id < transition.actions().size(); id++) {
-            Action action = transition.actions().get(id);
-            int own = id;
-            assertThat(action.id()).isEqualTo(id);
-            assertThat(action.after()).allMatch(before -> before < own);
-          }
-        });
+    forEachCluster((cib, transition) -> {
+      for (int id = 0; id < transition.actions().size(); id++) {
+        Action action = transition.actions().get(id);
+        int own = id;
+        assertThat(action.id()).isEqualTo(id);
+        assertThat(action.after()).allMatch(before -> before < own);
+      }
+    });
   }
 
   @Test
   void whatWasDecidedAndDoneIsAtRest() {
-    forEachCluster(
-        (cib, transition) -> {
-          Cib done = Execution.of(cib, transition.actions());
-          assertThat(Scheduler.schedule(done, Scenario.NOW).actions()).isEmpty();
-        });
+    forEachCluster((cib, transition) -> {
+      Cib done = Execution.of(cib, transition.actions());
+      assertThat(Scheduler.schedule(done, Scenario.NOW).actions()).isEmpty();
+    });
   }
 
   @Test
   void aClusterInterruptedAfterAnyActionComesToRestInOneMoreTransition() {
-    forEachCluster(
-        (cib, transition) -> {
-          List<Action> actions = transition.actions();
-          for (int n = 1; n < actions.size(); n++) {
-            Cib interrupted = Execution.of(cib, actions.subList(0, n));
-            Transition next = Scheduler.schedule(interrupted, Scenario.NOW);
-            Cib done = Execution.of(interrupted, next.actions());
-            assertThat(Scheduler.schedule(done, Scenario.NOW).actions()).isEmpty();
-          }
-        });
+    forEachCluster((cib, transition) -> {
+      List<Action> actions = transition.actions();
+      for (int n = 1; n < actions.size(); n++) {
+        Cib interrupted = Execution.of(cib, actions.subList(0, n));
+        Transition next = Scheduler.schedule(interrupted, Scenario.NOW);
+        Cib done = Execution.of(interrupted, next.actions());
+        assertThat(Scheduler.schedule(done, Scenario.NOW).actions()).isEmpty();
+      }
+    });
   }
 
   @Test
@@ -159,28 +153,27 @@ class TransitionInvariantsTest {
 
   @Test
   void anExplanationSaysWhatWasDecidedAndItsTermsAddUp() {
-    forEachCluster(
-        (cib, transition) -> {
-          for (String resource : cib.resources().keySet()) {
-            Explanation explanation = Scheduler.explain(cib, resource, Scenario.NOW);
-            assertThat(explanation.assignedTo()).isEqualTo(transition.assignment().get(resource));
-            assertThat(explanation.summary()).startsWith(resource + " ").endsWith(".");
-            assertThat(explanation.remedy() == null)
-                .as("%s", explanation)
-                .isEqualTo(explanation.assignedTo() != null && !isLeftAlone(explanation));
-            for (NodeCase node : explanation.nodes()) {
-              int sum = node.terms().stream().mapToInt(term -> term.score()).reduce(0, Score::add);
-              assertThat(node.score()).as("%s", explanation).isEqualTo(sum);
-              assertThat(node.verdict()).isNotEmpty();
-              Promotion promotion = node.promotion();
-              if (promotion != null) {
-                int promotes =
-                    promotion.terms().stream().mapToInt(term -> term.score()).reduce(0, Score::add);
-                assertThat(promotion.score()).as("%s", explanation).isEqualTo(promotes);
-              }
-            }
+    forEachCluster((cib, transition) -> {
+      for (String resource : cib.resources().keySet()) {
+        Explanation explanation = Scheduler.explain(cib, resource, Scenario.NOW);
+        assertThat(explanation.assignedTo()).isEqualTo(transition.assignment().get(resource));
+        assertThat(explanation.summary()).startsWith(resource + " ").endsWith(".");
+        assertThat(explanation.remedy() == null)
+            .as("%s", explanation)
+            .isEqualTo(explanation.assignedTo() != null && !isLeftAlone(explanation));
+        for (NodeCase node : explanation.nodes()) {
+          int sum = node.terms().stream().mapToInt(term -> term.score()).reduce(0, Score::add);
+          assertThat(node.score()).as("%s", explanation).isEqualTo(sum);
+          assertThat(node.verdict()).isNotEmpty();
+          Promotion promotion = node.promotion();
+          if (promotion != null) {
+            int promotes =
+                promotion.terms().stream().mapToInt(term -> term.score()).reduce(0, Score::add);
+            assertThat(promotion.score()).as("%s", explanation).isEqualTo(promotes);
           }
-        });
+        }
+      }
+    });
   }
 
   @Test

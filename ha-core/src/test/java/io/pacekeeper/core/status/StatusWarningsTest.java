@@ -49,16 +49,15 @@ class StatusWarningsTest {
             "reports/node1 is missing, though node1 takes part",
             DocumentKey.orders("node1"),
             "orders/node1 is missing, though node1 has reported orders");
-    expected.forEach(
-        (key, warning) ->
-            assertThat(
-                    SampleDocuments.of("ledger")
-                        .withNode("node1")
-                        .without(key)
-                        .view()
-                        .status()
-                        .warnings())
-                .containsExactly(warning));
+    expected.forEach((key, warning) ->
+        assertThat(
+                SampleDocuments.of("ledger")
+                    .withNode("node1")
+                    .without(key)
+                    .view()
+                    .status()
+                    .warnings())
+            .containsExactly(warning));
   }
 
   @Test

@@ -307,21 +307,19 @@ class ClusterSimulationTest {
         .hasMessage("unknown node node9; known nodes: node1, node2");
     assertThatThrownBy(() -> simulate(cib(TWO_NODES), new Change.Option("colour", "red")))
         .hasMessageStartingWith("unknown property colour; known properties: ");
-    assertThatThrownBy(
-            () ->
-                simulate(
-                    cib("node node1", "resource disk group=books:1"),
-                    new Change.Failure("books", "node1")))
+    assertThatThrownBy(() ->
+            simulate(
+                cib("node node1", "resource disk group=books:1"),
+                new Change.Failure("books", "node1")))
         .hasMessage("books is a group; name the member that fails");
-    assertThatThrownBy(
-            () ->
-                simulate(
-                    cib(
-                        "node node1",
-                        "resource s unique=2:2",
-                        "state s:0 node1 started",
-                        "state s:1 node1 started"),
-                    new Change.Failure("s", "node1")))
+    assertThatThrownBy(() ->
+            simulate(
+                cib(
+                    "node node1",
+                    "resource s unique=2:2",
+                    "state s:0 node1 started",
+                    "state s:1 node1 started"),
+                new Change.Failure("s", "node1")))
         .hasMessage("s has several instances on node1; name one of s:0, s:1");
   }
 }

@@ -34,11 +34,9 @@ class ReplicatedStoreTest {
   void start(TestCluster cluster) throws IOException {
     Files.createDirectories(data.resolve("node2"));
     Files.write(file("node2"), List.of("first"));
-    cluster.start(
-        node ->
-            node.fencingDevice(
-                FencingDeviceDefinition.builder("power").build(),
-                host -> FencingResult.succeeded()));
+    cluster.start(node ->
+        node.fencingDevice(
+            FencingDeviceDefinition.builder("power").build(), host -> FencingResult.succeeded()));
     cluster.switchOffFencedNodes();
     for (String node : cluster.nodes()) {
       HttpServer server = HttpServer.create(new InetSocketAddress("localhost", 0), 0);

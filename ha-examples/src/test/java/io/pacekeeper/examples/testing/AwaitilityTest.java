@@ -23,11 +23,10 @@ class AwaitilityTest {
     cluster.crash(cluster.awaitActive("ledger"));
     Awaitility.await()
         .pollInSameThread()
-        .untilAsserted(
-            () -> {
-              cluster.advance(Duration.ofSeconds(5));
-              assertThat(cluster.activeOn("ledger")).hasSize(1);
-            });
+        .untilAsserted(() -> {
+          cluster.advance(Duration.ofSeconds(5));
+          assertThat(cluster.activeOn("ledger")).hasSize(1);
+        });
   }
 
   @Test

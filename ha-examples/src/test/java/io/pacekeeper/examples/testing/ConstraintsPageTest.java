@@ -100,11 +100,10 @@ class ConstraintsPageTest {
   @Test
   void aRuleForbidsOtherNodesButAnInfinitePreferenceDoesNot() {
     Iterator<String> zones = List.of("east", "east", "west").iterator();
-    cluster.start(
-        node ->
-            node.attribute("zone", zones.next())
-                .resource(new Archive())
-                .resource(idle("eager").prefers("node3", Score.INFINITY).build()));
+    cluster.start(node ->
+        node.attribute("zone", zones.next())
+            .resource(new Archive())
+            .resource(idle("eager").prefers("node3", Score.INFINITY).build()));
     assertThat(cluster.awaitActive("archive")).isEqualTo("node3");
     assertThat(cluster.awaitActive("eager")).isEqualTo("node3");
     cluster.crash("node3");
@@ -132,11 +131,10 @@ class ConstraintsPageTest {
 
   @Test
   void onlyAFiniteScoreLetsServicesShareTheLastNode() {
-    cluster.start(
-        node ->
-            node.resource(new Ledger())
-                .resource(new Reports())
-                .resource(idle("shy").colocate("ledger", -100).build()));
+    cluster.start(node ->
+        node.resource(new Ledger())
+            .resource(new Reports())
+            .resource(idle("shy").colocate("ledger", -100).build()));
     assertThat(cluster.awaitActive("ledger")).isEqualTo("node1");
     assertThat(cluster.awaitActive("reports")).isNotEqualTo("node1");
     assertThat(cluster.awaitActive("shy")).isNotEqualTo("node1");

@@ -18,13 +18,12 @@ class FailoverCountTest {
   private final LongAdder failovers = new LongAdder();
 
   private void count(HaNode node) {
-    node.addListener(
-        event -> {
-          if (event instanceof ClusterEvent.ResourcesMoved moved
-              && moved.cause() == MoveCause.NODE_LOST) {
-            failovers.add(moved.resources().size());
-          }
-        });
+    node.addListener(event -> {
+      if (event instanceof ClusterEvent.ResourcesMoved moved
+          && moved.cause() == MoveCause.NODE_LOST) {
+        failovers.add(moved.resources().size());
+      }
+    });
   }
 
   @Test

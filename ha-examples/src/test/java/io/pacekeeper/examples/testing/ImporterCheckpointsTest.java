@@ -36,15 +36,13 @@ class ImporterCheckpointsTest {
     List<Long> imported = new CopyOnWriteArrayList<>();
     Semaphore batches = new Semaphore(1);
     try (TestCluster cluster = TestCluster.inMemory(2)) {
-      cluster.start(
-          node ->
-              node.resource(
-                  importer(
-                      offset -> {
-                        batches.acquire();
-                        imported.add(offset);
-                        return offset + 100;
-                      })));
+      cluster.start(node ->
+          node.resource(
+              importer(offset -> {
+                batches.acquire();
+                imported.add(offset);
+                return offset + 100;
+              })));
       String first = cluster.awaitActive("importer");
       Checkpoints saved = cluster.node(first).activation("importer").orElseThrow().checkpoints();
       cluster.await(() -> saved.get("offset").isPresent());

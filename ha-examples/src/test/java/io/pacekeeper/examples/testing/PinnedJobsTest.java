@@ -55,11 +55,10 @@ class PinnedJobsTest {
     Iterator<Map<String, String>> attributes =
         List.<Map<String, String>>of(Map.of(), Map.of("role", "worker"), Map.of("role", "web"))
             .iterator();
-    cluster.start(
-        node -> {
-          attributes.next().forEach(node::attribute);
-          Job.annotated(new Mails()).forEach(node::resource);
-        });
+    cluster.start(node -> {
+      attributes.next().forEach(node::attribute);
+      Job.annotated(new Mails()).forEach(node::resource);
+    });
 
     runsOnlyOnNode1AndNode2(cluster, "mail");
   }

@@ -57,12 +57,11 @@ class PlantedDoubleStartTest {
 
   @Test
   void anApplicationThatAlsoStartsTheServiceItself(TestCluster cluster) {
-    cluster.start(
-        node -> {
-          Billing billing = new Billing(bank(cluster));
-          billing.start();
-          node.resource(billing);
-        });
+    cluster.start(node -> {
+      Billing billing = new Billing(bank(cluster));
+      billing.start();
+      node.resource(billing);
+    });
     cluster.awaitActive("billing");
     cluster.await(() -> payments.get() > 10);
     assertFoundTwice(cluster, "billing worked on node");

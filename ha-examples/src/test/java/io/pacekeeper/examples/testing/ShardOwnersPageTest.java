@@ -26,11 +26,10 @@ class ShardOwnersPageTest {
 
   @Test
   void aKeyFindsTheAddressOfItsShard(TestCluster cluster) {
-    cluster.start(
-        builder -> {
-          builder.resource(Resource.whileOpen("tenants", Tenants::new).shards(64).build());
-          builder.attribute("address", "http://host1:8080");
-        });
+    cluster.start(builder -> {
+      builder.resource(Resource.whileOpen("tenants", Tenants::new).shards(64).build());
+      builder.attribute("address", "http://host1:8080");
+    });
     HaNode node = cluster.node("node1");
     cluster.await(() -> address(node).isPresent());
 

@@ -50,12 +50,9 @@ class TakingTurnsRecipeTest {
 
   @Test
   void anImportWaitsForALongReportAndACrashRepeatsOnlyAnUnfinishedReport(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.resource(
-                books(
-                    task("import", Duration.ofMinutes(1)),
-                    task("report", Duration.ofMinutes(70)))));
+    cluster.start(node ->
+        node.resource(
+            books(task("import", Duration.ofMinutes(1)), task("report", Duration.ofMinutes(70)))));
 
     cluster.advance(Duration.ofMinutes(65));
     String first = cluster.awaitActive("books");

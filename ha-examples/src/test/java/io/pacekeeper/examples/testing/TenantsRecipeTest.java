@@ -80,9 +80,8 @@ class TenantsRecipeTest {
 
     assertThat(workers)
         .containsOnlyKeys(tenants)
-        .allSatisfy(
-            (tenant, nodes) ->
-                assertThat(nodes).containsExactly(owner(cluster.node(askedNode), tenant)));
+        .allSatisfy((tenant, nodes) ->
+            assertThat(nodes).containsExactly(owner(cluster.node(askedNode), tenant)));
   }
 
   private static String owner(HaNode asked, String tenant) {

@@ -14,13 +14,12 @@ import org.junit.jupiter.api.Test;
 @HaCluster(nodes = 3, store = HaCluster.Store.ZOOKEEPER)
 class ZooKeeperTestClusterTest {
   private static void start(TestCluster cluster, Duration lease) {
-    cluster.start(
-        node ->
-            node.lease(lease)
-                .resource(
-                    Resource.whileOpen("ledger", activation -> Selector.open(), Selector::isOpen)
-                        .monitor(Duration.ofMillis(500), Duration.ofSeconds(5))
-                        .build()));
+    cluster.start(node ->
+        node.lease(lease)
+            .resource(
+                Resource.whileOpen("ledger", activation -> Selector.open(), Selector::isOpen)
+                    .monitor(Duration.ofMillis(500), Duration.ofSeconds(5))
+                    .build()));
   }
 
   @Test

@@ -67,11 +67,10 @@ enum CronField {
       } else {
         BitSet numbers = expand(parsed, crontab);
         any =
-            any.or(
-                day ->
-                    this == DAY_OF_WEEK
-                        ? numbers.get(weekday(day)) || numbers.get(weekday(day) % 7)
-                        : numbers.get(day.getDayOfMonth()));
+            any.or(day ->
+                this == DAY_OF_WEEK
+                    ? numbers.get(weekday(day)) || numbers.get(weekday(day) % 7)
+                    : numbers.get(day.getDayOfMonth()));
       }
     }
     return any;

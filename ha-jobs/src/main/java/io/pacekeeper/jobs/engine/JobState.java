@@ -36,10 +36,9 @@ record JobState(JobStatus status, JobLedger ledger, JobBookkeeping bookkeeping) 
    */
   static @Nullable JobState of(JobRecord record) {
     return JobStatus.of(record.checkpoints())
-        .map(
-            status ->
-                new JobState(
-                    status, LedgerText.parse(record.ledger()), JobBookkeeping.in(record.ledger())))
+        .map(status ->
+            new JobState(
+                status, LedgerText.parse(record.ledger()), JobBookkeeping.in(record.ledger())))
         .orElse(null);
   }
 

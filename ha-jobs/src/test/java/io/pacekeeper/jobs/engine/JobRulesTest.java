@@ -102,10 +102,9 @@ class JobRulesTest {
     JobMachine machine = new JobMachine(nightly, "node1", dueRecord(), List.of(), THREE);
     machine.permitted(new RunPermit(Duration.ZERO, null, null, null, null));
     assertThat(machine.step(THREE, 0, LEASE))
-        .anyMatch(
-            effect ->
-                effect instanceof JobMachine.Save save
-                    && JobRecord.hasRunIn(save.record().checkpoints()));
+        .anyMatch(effect ->
+            effect instanceof JobMachine.Save save
+                && JobRecord.hasRunIn(save.record().checkpoints()));
     machine.saved("no answer", 0);
 
     machine.stop(0);

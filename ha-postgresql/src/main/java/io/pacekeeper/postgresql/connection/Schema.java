@@ -32,7 +32,8 @@ public final class Schema {
       """
       select substring(prosrc from 'p_schema > ([0-9]+)')::integer as version,
         prosrc like '%amendment 1%' as amended, pg_has_role(proowner, 'usage') as own
-      from pg_proc where proname = 'attach' and pronamespace = to_regnamespace('pacekeeper')""";
+      from pg_proc where proname = 'attach' and pronamespace = to_regnamespace('pacekeeper')\
+      """;
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
@@ -45,7 +46,8 @@ public final class Schema {
           then format('ALTER SCHEMA pacekeeper OWNER TO %I', current_user)
         when not has_schema_privilege(s, 'usage') then format('GRANT USAGE ON SCHEMA pacekeeper TO %I', current_user)
         else '' end
-      from to_regnamespace('pacekeeper') s""";
+      from to_regnamespace('pacekeeper') s\
+      """;
 
   private Schema() {}
 

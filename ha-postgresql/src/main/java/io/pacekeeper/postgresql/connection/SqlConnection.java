@@ -50,7 +50,8 @@ public final class SqlConnection implements AutoCloseable {
       select current_setting('transaction_read_only') = 'on', pooled, extract(epoch from pg_postmaster_start_time()),
         case when not pooled then set_config('default_transaction_isolation', 'read committed', false)
           || set_config('idle_session_timeout', '%ss', false) end
-      from (select pg_backend_pid() <> %s as pooled) found""";
+      from (select pg_backend_pid() <> %s as pooled) found\
+      """;
 
   /** So much fits into the buffer of a socket. A longer write can block, and has no timeout. */
   private static final int UNBLOCKED_CHARS = 8_000;

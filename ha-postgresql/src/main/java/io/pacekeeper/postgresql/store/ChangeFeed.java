@@ -86,15 +86,13 @@ public final class ChangeFeed {
       }
     }
     results.keySet().removeIf(key -> !selection.includes(key));
-    results.forEach(
-        (key, result) -> {
-          known.remove(key);
-          result.ifPresent(
-              stored -> {
-                known.put(key, stored.created());
-                own.put(key, stored.modified());
-              });
-          news.accept(key, result.orElse(null));
-        });
+    results.forEach((key, result) -> {
+      known.remove(key);
+      result.ifPresent(stored -> {
+        known.put(key, stored.created());
+        own.put(key, stored.modified());
+      });
+      news.accept(key, result.orElse(null));
+    });
   }
 }

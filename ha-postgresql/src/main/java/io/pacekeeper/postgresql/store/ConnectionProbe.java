@@ -62,8 +62,7 @@ final class ConnectionProbe {
   /** Begins a probe even if none is due, and waits briefly for its end. */
   void lookNow(SqlConnection used) {
     begin(used);
-    var _ =
-        Uninterruptibles.awaitUninterruptibly(ended, MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+    var _ = Uninterruptibles.awaitUninterruptibly(ended, MAX_WAIT.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   private void begin(SqlConnection used) {
@@ -114,14 +113,13 @@ final class ConnectionProbe {
       return last;
     }
     FutureTask<Map<String, String>> fetch =
-        new FutureTask<>(
-            () -> {
-              try {
-                return options.database().properties();
-              } finally {
-                fetching = false;
-              }
-            });
+        new FutureTask<>(() -> {
+          try {
+            return options.database().properties();
+          } finally {
+            fetching = false;
+          }
+        });
     fetching = true;
     try {
       options.threads().start("login", fetch);

@@ -28,7 +28,8 @@ final class Presence {
             """
             select 1 from pg_locks l join pg_database d on d.oid = l.database
             where datname = current_database() and locktype = 'advisory' and (classid, objid, objsubid) = (%s, %s, 2)
-            limit 1"""
+            limit 1\
+            """
                 .formatted(KEY, keyOf(options)),
             options.timeout(),
             row -> true)

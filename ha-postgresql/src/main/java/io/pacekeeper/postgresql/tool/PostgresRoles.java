@@ -42,7 +42,8 @@ public final class PostgresRoles {
         when (to_jsonb(m) ->> 'inherit_option')::boolean and pg_has_role(d.oid, g.oid, 'usage') then true
         else (to_jsonb(m) ->> 'set_option')::boolean and exists (
           select from pg_roles s where pg_has_role(d.oid, s.oid, 'set') and pg_has_role(s.oid, g.oid, 'usage')) end
-      and l.rolname::text =\s"""
+      and l.rolname::text =\s\
+      """
           .replace("STATE", Schema.STATE);
 
   private final PostgresClient client;
@@ -93,10 +94,9 @@ public final class PostgresRoles {
     }
     return list().stream()
         .filter(holder -> revokes.containsKey(holder.login()))
-        .map(
-            holder ->
-                new Inherited(
-                    holder.login(), holder.role(), revokes.getOrDefault(holder.login(), List.of())))
+        .map(holder ->
+            new Inherited(
+                holder.login(), holder.role(), revokes.getOrDefault(holder.login(), List.of())))
         .toList();
   }
 

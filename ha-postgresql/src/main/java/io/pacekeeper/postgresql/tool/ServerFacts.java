@@ -79,7 +79,8 @@ public record ServerFacts(
       from pg_roles r where rolconnlimit >= 0 and not rolsuper and r.oid in (
         select usesysid from pg_stat_activity
         where application_name = 'pacekeeper' and datname = current_database() and pid <> pg_backend_pid())
-      order by free limit 1""";
+      order by free limit 1\
+      """;
 
   static String query(String cluster) {
     return QUERY

@@ -88,19 +88,17 @@ public final class Administration implements ClusterAdmin {
 
   List<String> preview(Verb verb) {
     Requester caller = caller(null);
-    return connections.use(
-        store ->
-            new ChangeExecution(store, caller, null, message -> {}, guard)
-                .preview(new OnExisting(verb, cluster)));
+    return connections.use(store ->
+        new ChangeExecution(store, caller, null, message -> {}, guard)
+            .preview(new OnExisting(verb, cluster)));
   }
 
   Change.Outcome run(Verb verb, @Nullable Duration timeout) {
     Requester caller = caller(timeout);
     try {
-      return connections.use(
-          store ->
-              new ChangeExecution(store, caller, timeout, message -> {}, guard)
-                  .run(new OnExisting(verb, cluster)));
+      return connections.use(store ->
+          new ChangeExecution(store, caller, timeout, message -> {}, guard)
+              .run(new OnExisting(verb, cluster)));
     } catch (DeadlockGuard.WaitEnded ended) {
       throw new HaException(
           "%s; %s; on a thread of a service, use applyAsync"

@@ -261,12 +261,11 @@ public final class ChangeExecution {
       ClusterView view = read(() -> store.viewWithCheckpointsOf(checkpoints));
       goal.progress()
           .apply(view)
-          .forEach(
-              (key, line) -> {
-                if (known.add(key)) {
-                  report(line);
-                }
-              });
+          .forEach((key, line) -> {
+            if (known.add(key)) {
+              report(line);
+            }
+          });
       if (goal.reached().test(view)) {
         return;
       } else if (isLast) {

@@ -36,14 +36,13 @@ final class ChangeThreads {
     }
     CompletableFuture<Change.Outcome> outcome = new CompletableFuture<>();
     try {
-      connections.fork(
-          own -> {
-            try {
-              outcome.complete(useAndFree(own, change));
-            } catch (RuntimeException | Error e) {
-              outcome.completeExceptionally(e);
-            }
-          });
+      connections.fork(own -> {
+        try {
+          outcome.complete(useAndFree(own, change));
+        } catch (RuntimeException | Error e) {
+          outcome.completeExceptionally(e);
+        }
+      });
     } catch (OutOfMemoryError noThread) {
       FREE.release();
       throw new ChangeRefusedException(

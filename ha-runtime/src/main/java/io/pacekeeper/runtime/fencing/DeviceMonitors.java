@@ -70,13 +70,12 @@ public final class DeviceMonitors {
     settings
         .definition()
         .devices()
-        .forEach(
-            (id, definition) -> {
-              FencingDevice device = settings.devices().get(id);
-              if (device != null) {
-                devices.put(id, new Monitored(definition, device));
-              }
-            });
+        .forEach((id, definition) -> {
+          FencingDevice device = settings.devices().get(id);
+          if (device != null) {
+            devices.put(id, new Monitored(definition, device));
+          }
+        });
   }
 
   /**
@@ -84,17 +83,15 @@ public final class DeviceMonitors {
    * after each result. Warns of the unreliable devices.
    */
   public void begin() {
-    registered.forEach(
-        (id, device) ->
-            device
-                .whyUnreliable()
-                .ifPresent(
-                    reason -> {
-                      warn(id, reason);
-                      // Only the code knows its agent. The configuration names that of other
-                      // devices.
-                      mailbox.accept(new Input.DeviceUnreliable(id, reason));
-                    }));
+    registered.forEach((id, device) ->
+        device
+            .whyUnreliable()
+            .ifPresent(reason -> {
+              warn(id, reason);
+              // Only the code knows its agent. The configuration names that of other
+              // devices.
+              mailbox.accept(new Input.DeviceUnreliable(id, reason));
+            }));
     lock.lock();
     try {
       devices.values().forEach(this::begin);

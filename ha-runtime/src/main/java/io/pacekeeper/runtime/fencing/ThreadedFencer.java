@@ -61,13 +61,12 @@ public final class ThreadedFencer implements Fencer {
     settings
         .definition()
         .devices()
-        .forEach(
-            (id, definition) -> {
-              FencingDevice code = settings.devices().get(id);
-              if (code != null) {
-                devices.put(id, new Device(definition, code));
-              }
-            });
+        .forEach((id, definition) -> {
+          FencingDevice code = settings.devices().get(id);
+          if (code != null) {
+            devices.put(id, new Device(definition, code));
+          }
+        });
     this.calls = calls;
     this.monitors = monitors;
     this.mayBegin = mayBegin;

@@ -218,13 +218,12 @@ public final class ActiveResources {
     Map<String, Grants> found = new TreeMap<>();
     active
         .subMap(prefix, prefix + Character.MAX_VALUE)
-        .forEach(
-            (name, grants) -> {
-              Grants held = grants.held();
-              if (held != null) {
-                found.put(name, held);
-              }
-            });
+        .forEach((name, grants) -> {
+          Grants held = grants.held();
+          if (held != null) {
+            found.put(name, held);
+          }
+        });
     return found;
   }
 

@@ -24,14 +24,13 @@ final class AfterStops<T> extends CompletableFuture<T> {
   static <T> CompletionStage<T> copyOf(CompletionStage<T> stage, RunningOperations operations) {
     AfterStops<T> copy = new AfterStops<>(operations);
     var _ =
-        stage.whenComplete(
-            (value, failure) -> {
-              if (failure == null) {
-                copy.complete(value);
-              } else {
-                copy.completeExceptionally(failure);
-              }
-            });
+        stage.whenComplete((value, failure) -> {
+          if (failure == null) {
+            copy.complete(value);
+          } else {
+            copy.completeExceptionally(failure);
+          }
+        });
     return copy;
   }
 

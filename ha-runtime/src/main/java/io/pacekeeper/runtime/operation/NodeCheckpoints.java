@@ -82,14 +82,13 @@ public final class NodeCheckpoints {
    */
   public static Map<String, String> checked(Map<String, String> values) {
     Map<String, String> copy = Map.copyOf(values);
-    copy.forEach(
-        (key, value) -> {
-          Names.requireValid("checkpoint", key);
-          if (!StandardCharsets.UTF_8.newEncoder().canEncode(value)) {
-            throw new IllegalArgumentException(
-                "the checkpoint " + key + " is not valid Unicode: encode bytes with Base64");
-          }
-        });
+    copy.forEach((key, value) -> {
+      Names.requireValid("checkpoint", key);
+      if (!StandardCharsets.UTF_8.newEncoder().canEncode(value)) {
+        throw new IllegalArgumentException(
+            "the checkpoint " + key + " is not valid Unicode: encode bytes with Base64");
+      }
+    });
     return copy;
   }
 

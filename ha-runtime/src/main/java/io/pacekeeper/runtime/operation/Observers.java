@@ -76,14 +76,13 @@ public final class Observers {
   private NodeObserver.Running nested(
       NodeObserver.Running last, Function<NodeObserver, NodeObserver.@Nullable Running> begin) {
     List<NodeObserver.Running> running = new ArrayList<>(List.of(last));
-    tell(
-        observer -> {
-          NodeObserver.Running one = begin.apply(observer);
-          if (one != null) {
-            // The last to begin is the first to end, as if the calls were nested.
-            running.add(0, one);
-          }
-        });
+    tell(observer -> {
+      NodeObserver.Running one = begin.apply(observer);
+      if (one != null) {
+        // The last to begin is the first to end, as if the calls were nested.
+        running.add(0, one);
+      }
+    });
     return (outcome, thrown) -> running.forEach(one -> end(one, outcome, thrown));
   }
 
@@ -108,14 +107,13 @@ public final class Observers {
    */
   public void resourcesChanged(
       List<String> ids, Function<String, Optional<ResourceDefinition>> current) {
-    tell(
-        observer -> {
-          if (observer instanceof ResourceObserver precise) {
-            ids.forEach(id -> precise.resourceChanged(id, () -> current.apply(id)));
-          } else {
-            observer.resourcesChanged();
-          }
-        });
+    tell(observer -> {
+      if (observer instanceof ResourceObserver precise) {
+        ids.forEach(id -> precise.resourceChanged(id, () -> current.apply(id)));
+      } else {
+        observer.resourcesChanged();
+      }
+    });
   }
 
   /**

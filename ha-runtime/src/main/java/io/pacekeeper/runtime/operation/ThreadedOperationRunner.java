@@ -234,12 +234,11 @@ public final class ThreadedOperationRunner implements OperationRunner {
    * They wait for the shutdown hooks, and one of these waits for this node.
    */
   public void reportExits(Consumer<? super Input> mailbox) {
-    calls.forEach(
-        (id, call) -> {
-          if (call.isExiting()) {
-            mailbox.accept(new Input.OperationExits(id));
-          }
-        });
+    calls.forEach((id, call) -> {
+      if (call.isExiting()) {
+        mailbox.accept(new Input.OperationExits(id));
+      }
+    });
   }
 
   @Override

@@ -108,10 +108,9 @@ class CompanionEndTest {
   private ProcessHandle companion(Process jvm, int count) {
     await()
         .atMost(TIMEOUT)
-        .until(
-            () ->
-                Files.readAllLines(folder.resolve("out")).stream().filter("guarded"::equals).count()
-                    == count);
+        .until(() ->
+            Files.readAllLines(folder.resolve("out")).stream().filter("guarded"::equals).count()
+                == count);
     ProcessHandle companion = jvm.children().findFirst().orElseThrow();
     started.add(companion);
     return companion;

@@ -160,13 +160,12 @@ class CompanionProcessTest {
           seen.add(
               ProcessHandle.current()
                   .children()
-                  .filter(
-                      child ->
-                          child
-                              .info()
-                              .commandLine()
-                              .orElse("")
-                              .contains(SmallCompanion.class.getName()))
+                  .filter(child ->
+                      child
+                          .info()
+                          .commandLine()
+                          .orElse("")
+                          .contains(SmallCompanion.class.getName()))
                   .collect(Collectors.toSet()));
           if (guards.get() == 1) {
             throw new OutOfMemoryError("planted by a test");
@@ -306,13 +305,12 @@ class CompanionProcessTest {
     signal(first, "-STOP");
     await()
         .atMost(TIMEOUT)
-        .until(
-            () -> {
-              // Keep sending messages, because the companion's threads stop only a while after
-              // SIGSTOP, and may answer once more.
-              companion.watch(watched(true));
-              return !first.isAlive();
-            });
+        .until(() -> {
+          // Keep sending messages, because the companion's threads stop only a while after
+          // SIGSTOP, and may answer once more.
+          companion.watch(watched(true));
+          return !first.isAlive();
+        });
     assertThat(companion.awaitArmed(TIMEOUT)).isTrue();
   }
 

@@ -47,13 +47,12 @@ class KillNoticeTest {
 
     awaitKilledAndReported(jvm);
     await()
-        .untilAsserted(
-            () ->
-                assertThat(Files.readAllLines(errors, StandardCharsets.UTF_8))
-                    .containsSubsequence(
-                        "its own last line",
-                        "Pacekeeper's companion has killed this JVM, process %s: it was paused or hung, for example at a breakpoint or for lack of memory, until its lease was about to expire"
-                            .formatted(jvm.pid())));
+        .untilAsserted(() ->
+            assertThat(Files.readAllLines(errors, StandardCharsets.UTF_8))
+                .containsSubsequence(
+                    "its own last line",
+                    "Pacekeeper's companion has killed this JVM, process %s: it was paused or hung, for example at a breakpoint or for lack of memory, until its lease was about to expire"
+                        .formatted(jvm.pid())));
   }
 
   @Test

@@ -145,11 +145,10 @@ public class LifeSocketTest {
   void garbageCollectionProvesNothing() throws IOException {
     WeakReference<LifeSocket> forgotten = new WeakReference<>(LifeSocket.open(parent, "forgotten"));
     await()
-        .until(
-            () -> {
-              System.gc();
-              return forgotten.get() == null;
-            });
+        .until(() -> {
+          System.gc();
+          return forgotten.get() == null;
+        });
     await().during(Duration.ofMillis(200)).untilAsserted(this::assertNoProof);
   }
 

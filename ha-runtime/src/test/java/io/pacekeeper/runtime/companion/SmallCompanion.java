@@ -7,22 +7,21 @@ final class SmallCompanion {
   private SmallCompanion() {}
 
   public static void main(String[] args) {
-    CompanionProgram.run(
-        settings ->
-            new DeathReporter() {
-              @Override
-              public void open(Log log) {
-                log.say("it was told " + settings.get("told"));
-                log.say("it logs to " + LoggerFactory.getILoggerFactory().getClass().getName());
-              }
+    CompanionProgram.run(settings ->
+        new DeathReporter() {
+          @Override
+          public void open(Log log) {
+            log.say("it was told " + settings.get("told"));
+            log.say("it logs to " + LoggerFactory.getILoggerFactory().getClass().getName());
+          }
 
-              @Override
-              public String confirm(String incarnation, long giveUpAtNanos) {
-                return "nothing";
-              }
+          @Override
+          public String confirm(String incarnation, long giveUpAtNanos) {
+            return "nothing";
+          }
 
-              @Override
-              public void close() {}
-            });
+          @Override
+          public void close() {}
+        });
   }
 }

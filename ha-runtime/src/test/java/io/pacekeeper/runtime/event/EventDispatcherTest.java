@@ -97,10 +97,9 @@ class EventDispatcherTest {
 
   @Test
   void aListenerThatThrowsIsLoggedAndTheOthersAreTold() {
-    events.add(
-        event -> {
-          throw new AssertionError("a mistake");
-        });
+    events.add(event -> {
+      throw new AssertionError("a mistake");
+    });
     events.add(heard::add);
     events.start();
 
@@ -126,11 +125,10 @@ class EventDispatcherTest {
   void whenAListenerIsTooSlowTheOldestEventsAreDroppedAndCounted() throws Exception {
     CountDownLatch entered = new CountDownLatch(1);
     CountDownLatch released = new CountDownLatch(1);
-    events.add(
-        event -> {
-          entered.countDown();
-          awaitQuietly(released);
-        });
+    events.add(event -> {
+      entered.countDown();
+      awaitQuietly(released);
+    });
     events.add(heard::add);
     events.start();
     events.accept(online(0));

@@ -251,10 +251,9 @@ class DeviceCallsTest {
     call(() -> FencingResult.succeeded(), LONG);
     answer();
     org.awaitility.Awaitility.await()
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .noneMatch(thread -> thread.getName().startsWith("ha-devices-fencing")));
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().startsWith("ha-devices-fencing")));
   }
 
   @ParameterizedTest

@@ -94,10 +94,9 @@ class LateStartTest {
   void aCancellationThatThrowsIsAFailedStopBecauseTheStartMayGoOn() {
     ResourceAgent agent =
         stoppedWhileItStarts(
-            cancelledBy(
-                () -> {
-                  throw new IllegalStateException("no connection yet");
-                }));
+            cancelledBy(() -> {
+              throw new IllegalStateException("no connection yet");
+            }));
     assertThatThrownBy(agent::stop).hasStackTraceContaining("no connection yet");
   }
 

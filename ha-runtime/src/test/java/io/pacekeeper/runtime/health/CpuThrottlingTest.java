@@ -34,7 +34,8 @@ class CpuThrottlingTest {
         "proc/self/mountinfo",
         """
         22 1 8:1 / / rw,relatime shared:1 - ext4 /dev/sda1 rw
-        30 22 0:26 / /sys/fs/cgroup rw,nosuid shared:4 - cgroup2 cgroup2 rw,nsdelegate""");
+        30 22 0:26 / /sys/fs/cgroup rw,nosuid shared:4 - cgroup2 cgroup2 rw,nsdelegate\
+        """);
   }
 
   private void container(String limit) throws IOException {
@@ -70,7 +71,8 @@ class CpuThrottlingTest {
         "proc/self/mountinfo",
         """
         40 36 0:35 /other /sys/fs/cgroup/cpuset ro - cgroup cgroup rw,cpuset
-        41 36 0:33 /docker/4f1c /sys/fs/cgroup/cpu,cpuacct ro master:9 - cgroup cgroup rw,cpu,cpuacct""");
+        41 36 0:33 /docker/4f1c /sys/fs/cgroup/cpu,cpuacct ro master:9 - cgroup cgroup rw,cpu,cpuacct\
+        """);
     write("sys/fs/cgroup/cpu,cpuacct/cpu.cfs_quota_us", "12500");
     write("sys/fs/cgroup/cpu,cpuacct/cpu.cfs_period_us", "50000");
 
@@ -128,19 +130,17 @@ class CpuThrottlingTest {
       throttling.start();
       await()
           .atMost(Duration.ofMinutes(1))
-          .until(
-              () -> {
-                String finding = throttling.finding();
-                count("sys/fs/cgroup", periods.incrementAndGet(), periods.get());
-                return finding.contains("CPU limit");
-              });
+          .until(() -> {
+            String finding = throttling.finding();
+            count("sys/fs/cgroup", periods.incrementAndGet(), periods.get());
+            return finding.contains("CPU limit");
+          });
     }
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(
-            () ->
-                assertThat(Thread.getAllStackTraces().keySet())
-                    .noneMatch(thread -> thread.getName().equals("test-cpu")));
+        .untilAsserted(() ->
+            assertThat(Thread.getAllStackTraces().keySet())
+                .noneMatch(thread -> thread.getName().equals("test-cpu")));
   }
 
   @Test

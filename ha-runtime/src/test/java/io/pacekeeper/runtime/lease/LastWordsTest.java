@@ -104,11 +104,10 @@ class LastWordsTest {
     throttling = "its CPU limit has throttled it";
 
     List<String> said =
-        saidAfter(
-            watchdog -> {
-              watchdog.set(endingIn(10_000));
-              watchdog.halt("its stop failed");
-            });
+        saidAfter(watchdog -> {
+          watchdog.set(endingIn(10_000));
+          watchdog.halt("its stop failed");
+        });
 
     assertThat(said).isNotEmpty().noneMatch(line -> line.contains("CPU"));
   }

@@ -68,12 +68,11 @@ class BackgroundLogTest {
       // The thread of an earlier line may still be there.
       await()
           .pollInSameThread()
-          .until(
-              () -> {
-                written.clear();
-                log.warn("no thread");
-                return shortage.refusals() > 0;
-              });
+          .until(() -> {
+            written.clear();
+            log.warn("no thread");
+            return shortage.refusals() > 0;
+          });
       assertThat(written).contains("no thread");
     }
   }

@@ -169,14 +169,13 @@ class ActiveResourcesTest extends OperationRunnerFixture {
   }
 
   private CompletableFuture<Boolean> waiting(Duration timeout) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return active.await("ledger", timeout);
-          } catch (InterruptedException e) {
-            throw new IllegalStateException(e);
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        return active.await("ledger", timeout);
+      } catch (InterruptedException e) {
+        throw new IllegalStateException(e);
+      }
+    });
   }
 
   @Test

@@ -145,11 +145,10 @@ class CallbackLogTest extends OperationRunnerFixture {
     MDC.setContextMap(own);
 
     activation
-        .withLogContext(
-            () -> {
-              seen.add(MDC.getCopyOfContextMap());
-              MDC.put("left", "behind");
-            })
+        .withLogContext(() -> {
+          seen.add(MDC.getCopyOfContextMap());
+          MDC.put("left", "behind");
+        })
         .run();
 
     assertThat(next()).containsAllEntriesOf(ALL).containsEntry("request", "12");

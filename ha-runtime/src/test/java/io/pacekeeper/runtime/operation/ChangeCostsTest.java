@@ -44,11 +44,10 @@ class ChangeCostsTest extends OperationRunnerFixture {
     for (int i = 0; i < MANY; i++) {
       runner.add(resource("tenant" + i));
     }
-    assertEachStartCostsTheSame(
-        i -> {
-          active.add("tenant" + i, listener);
-          return "tenant" + i;
-        });
+    assertEachStartCostsTheSame(i -> {
+      active.add("tenant" + i, listener);
+      return "tenant" + i;
+    });
   }
 
   @Test

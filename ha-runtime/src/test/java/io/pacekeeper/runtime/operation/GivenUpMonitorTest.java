@@ -73,12 +73,10 @@ class GivenUpMonitorTest extends OperationRunnerFixture {
       hangAndGiveUp(1);
 
       await()
-          .untilAsserted(
-              () ->
-                  assertThat(lines)
-                      .anyMatch(
-                          line ->
-                              line.matches(".*ledger.*given up: it hangs at .*\\.java:\\d+.*")));
+          .untilAsserted(() ->
+              assertThat(lines)
+                  .anyMatch(
+                      line -> line.matches(".*ledger.*given up: it hangs at .*\\.java:\\d+.*")));
     } finally {
       logger.detachAppender(appender);
       logger.setLevel(before);

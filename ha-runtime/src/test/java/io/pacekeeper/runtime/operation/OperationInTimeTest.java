@@ -85,11 +85,10 @@ class OperationInTimeTest extends OperationRunnerFixture {
     OperationThreads one = new OperationThreads("one", 1, Duration.ofSeconds(10));
     AtomicReference<Boolean> interrupted = new AtomicReference<>();
     CountDownLatch queued = new CountDownLatch(1);
-    one.execute(
-        () -> {
-          awaitQuietly(queued);
-          Thread.currentThread().interrupt();
-        });
+    one.execute(() -> {
+      awaitQuietly(queued);
+      Thread.currentThread().interrupt();
+    });
     one.execute(() -> interrupted.set(Thread.currentThread().isInterrupted()));
     queued.countDown();
 
@@ -123,11 +122,10 @@ class OperationInTimeTest extends OperationRunnerFixture {
     agents.forEach(agent -> agent.blocked.countDown());
 
     await()
-        .until(
-            () ->
-                mailbox.contains(
-                    new Input.OperationReturned(
-                        id, "it did not begin in time because all operation threads were busy")));
+        .until(() ->
+            mailbox.contains(
+                new Input.OperationReturned(
+                    id, "it did not begin in time because all operation threads were busy")));
     assertThat(agents.get(0).calls).containsExactly("start");
   }
 
@@ -150,9 +148,8 @@ class OperationInTimeTest extends OperationRunnerFixture {
     assertThat(ran.await(10, TimeUnit.SECONDS)).isTrue();
 
     await()
-        .until(
-            () ->
-                Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().startsWith("ha-brief-operation-")));
+        .until(() ->
+            Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().startsWith("ha-brief-operation-")));
   }
 }

@@ -44,12 +44,11 @@ class OperationThreadsTest {
       CountDownLatch met = new CountDownLatch(LIMIT);
       CountDownLatch done = new CountDownLatch(LIMIT);
       for (int i = 0; i < LIMIT; i++) {
-        threads.execute(
-            () -> {
-              met.countDown();
-              await(met);
-              done.countDown();
-            });
+        threads.execute(() -> {
+          met.countDown();
+          await(met);
+          done.countDown();
+        });
       }
       assertThat(done.await(20, TimeUnit.SECONDS)).isTrue();
     }
@@ -60,17 +59,15 @@ class OperationThreadsTest {
     Set<Thread> used = ConcurrentHashMap.newKeySet();
     CountDownLatch done = new CountDownLatch(1000);
     CountDownLatch all = new CountDownLatch(1);
-    threads.execute(
-        () -> {
-          for (int i = 0; i < 1000; i++) {
-            threads.execute(
-                () -> {
-                  used.add(Thread.currentThread());
-                  done.countDown();
-                });
-          }
-          all.countDown();
+    threads.execute(() -> {
+      for (int i = 0; i < 1000; i++) {
+        threads.execute(() -> {
+          used.add(Thread.currentThread());
+          done.countDown();
         });
+      }
+      all.countDown();
+    });
     await(all);
     assertThat(done.await(20, TimeUnit.SECONDS)).isTrue();
     assertThat(used).hasSizeLessThan(LIMIT);
@@ -110,11 +107,10 @@ class OperationThreadsTest {
     CountDownLatch begun = new CountDownLatch(LIMIT);
     CountDownLatch held = new CountDownLatch(1);
     for (int i = 0; i < LIMIT; i++) {
-      threads.execute(
-          () -> {
-            begun.countDown();
-            await(held);
-          });
+      threads.execute(() -> {
+        begun.countDown();
+        await(held);
+      });
     }
     await(begun);
     CountDownLatch checked = new CountDownLatch(1);
@@ -152,11 +148,10 @@ class OperationThreadsTest {
     CountDownLatch held = new CountDownLatch(1);
     CountDownLatch done = new CountDownLatch(2 * LIMIT);
     for (int i = 0; i < 2 * LIMIT; i++) {
-      threads.execute(
-          () -> {
-            await(held);
-            done.countDown();
-          });
+      threads.execute(() -> {
+        await(held);
+        done.countDown();
+      });
     }
     threads.close();
     held.countDown();

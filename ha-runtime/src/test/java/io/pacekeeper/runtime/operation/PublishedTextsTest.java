@@ -74,12 +74,11 @@ class PublishedTextsTest extends OperationRunnerFixture {
       assertThat(result(start("other" + other, 8))).isNull();
     }
     assertThatIllegalStateException()
-        .isThrownBy(
-            () -> {
-              for (int i = 0; i < 60; i++) {
-                agents.get(1 + i / 20).activation.publish("key" + i % 20, LONG);
-              }
-            })
+        .isThrownBy(() -> {
+          for (int i = 0; i < 60; i++) {
+            agents.get(1 + i / 20).activation.publish("key" + i % 20, LONG);
+          }
+        })
         .withMessage(
             "other2 cannot publish 'key3': the services of a node can publish 64000 characters"
                 + " together");

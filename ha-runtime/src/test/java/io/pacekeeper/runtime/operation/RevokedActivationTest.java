@@ -119,10 +119,9 @@ class RevokedActivationTest extends OperationRunnerFixture {
     assertThat(result(start("ledger", 7))).isNull();
     AtomicReference<String> ranOn = new AtomicReference<>();
     Activation activation = agents.get(0).activation;
-    activation.onRevoked(
-        () -> {
-          throw new IllegalStateException("a mistake of the application");
-        });
+    activation.onRevoked(() -> {
+      throw new IllegalStateException("a mistake of the application");
+    });
     activation.onRevoked(() -> ranOn.set(Thread.currentThread().getName()));
 
     runner.revoke(new Effect.RevokeActivation("ledger", 7));

@@ -72,11 +72,10 @@ class SystemTimerTest {
     ThreadLocal<String> tenant = new InheritableThreadLocal<>();
     ClassLoader application = new ClassLoader() {};
     FutureTask<Future<?>> first =
-        new FutureTask<>(
-            () -> {
-              tenant.set("inherited");
-              return timer.schedule(Duration.ZERO, () -> {});
-            });
+        new FutureTask<>(() -> {
+          tenant.set("inherited");
+          return timer.schedule(Duration.ZERO, () -> {});
+        });
     Thread caller = new Thread(first);
     caller.setContextClassLoader(application);
     caller.start();
@@ -86,13 +85,12 @@ class SystemTimerTest {
       missing.set(2 * run);
       timer
           .runs()
-          .submit(
-              () -> {
-                assertThat(tenant.get()).isNull();
-                assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(application);
-                assertThat(timer.threads().isCurrent()).isTrue();
-                tenant.set("forgotten");
-              })
+          .submit(() -> {
+            assertThat(tenant.get()).isNull();
+            assertThat(Thread.currentThread().getContextClassLoader()).isSameAs(application);
+            assertThat(timer.threads().isCurrent()).isTrue();
+            tenant.set("forgotten");
+          })
           .get(30, SECONDS);
     }
   }
@@ -112,10 +110,9 @@ class SystemTimerTest {
     timer.runs().prepare();
     await()
         .atMost(30, SECONDS)
-        .until(
-            () ->
-                threadsOfRuns().stream()
-                    .anyMatch(thread -> thread.getState() == Thread.State.TERMINATED));
+        .until(() ->
+            threadsOfRuns().stream()
+                .anyMatch(thread -> thread.getState() == Thread.State.TERMINATED));
 
     timer.runs().submit(() -> {}).get(30, SECONDS);
 

@@ -51,11 +51,10 @@ class ThreadedOperationRunnerTest extends OperationRunnerFixture {
     assertThat(mailbox.poll(20, TimeUnit.SECONDS)).isEqualTo(new Input.ThreadsAnswered(1));
     for (int i = 0; i < LIMIT; i++) {
       CountDownLatch begun = new CountDownLatch(1);
-      threads.execute(
-          () -> {
-            begun.countDown();
-            hang();
-          });
+      threads.execute(() -> {
+        begun.countDown();
+        hang();
+      });
       begun.await();
     }
     runner.ask(2, mailbox::add);

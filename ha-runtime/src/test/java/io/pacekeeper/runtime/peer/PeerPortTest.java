@@ -107,24 +107,22 @@ class PeerPortTest {
 
   private void promiseUntilHeard(long round) {
     await()
-        .until(
-            () -> {
-              send(toAnn.write(Kind.PROMISE, round), PacketSeal.SIZE);
-              return mailbox.contains(promise(round));
-            });
+        .until(() -> {
+          send(toAnn.write(Kind.PROMISE, round), PacketSeal.SIZE);
+          return mailbox.contains(promise(round));
+        });
   }
 
   private void askUntilHeard(long round) {
     PeerMessage request = new PeerMessage(Kind.ASK, "ann", "bob", round);
     await()
         .ignoreExceptions()
-        .until(
-            () -> {
-              port.execute(new Effect.ToPeer(request));
-              byte[] bytes = new byte[PacketSeal.SIZE];
-              bob.receive(new DatagramPacket(bytes, bytes.length));
-              return request.equals(toBob.read(ByteBuffer.wrap(bytes)));
-            });
+        .until(() -> {
+          port.execute(new Effect.ToPeer(request));
+          byte[] bytes = new byte[PacketSeal.SIZE];
+          bob.receive(new DatagramPacket(bytes, bytes.length));
+          return request.equals(toBob.read(ByteBuffer.wrap(bytes)));
+        });
   }
 
   @Test
@@ -158,11 +156,10 @@ class PeerPortTest {
 
     askUntilHeard(1);
     await()
-        .until(
-            () -> {
-              askUntilHeard(1);
-              return lookups.get() > 1;
-            });
+        .until(() -> {
+          askUntilHeard(1);
+          return lookups.get() > 1;
+        });
     promiseUntilHeard(1);
     askUntilHeard(2);
   }

@@ -83,12 +83,11 @@ final class BackupFormat {
     Map<DocumentKey, UnknownFields> unknown = new HashMap<>();
     fields
         .objects("documents", (path, one) -> one)
-        .forEach(
-            (path, one) -> {
-              DocumentKey key = key(path, one.word("type", Kind.class));
-              documents.put(key, DocumentFormat.read(key.kind(), one));
-              unknown.put(key, one.extras());
-            });
+        .forEach((path, one) -> {
+          DocumentKey key = key(path, one.word("type", Kind.class));
+          documents.put(key, DocumentFormat.read(key.kind(), one));
+          unknown.put(key, one.extras());
+        });
     return new Backup(
         fields.text("cluster"),
         fields.instant("takenAt"),

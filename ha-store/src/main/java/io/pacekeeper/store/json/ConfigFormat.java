@@ -58,12 +58,11 @@ final class ConfigFormat {
     JsonWriter participation = JsonWriter.empty();
     config
         .participation()
-        .forEach(
-            (node, entry) -> {
-              JsonWriter one = JsonWriter.empty();
-              AdministrationFormats.participation(one, entry);
-              participation.object(node, one);
-            });
+        .forEach((node, entry) -> {
+          JsonWriter one = JsonWriter.empty();
+          AdministrationFormats.participation(one, entry);
+          participation.object(node, one);
+        });
     out.objectUnlessEmpty("participation", participation)
         .objects("applications", config.applications(), ConfigFormat::application);
     JsonWriter overrides = JsonWriter.empty();

@@ -285,20 +285,18 @@ public final class JsonReader {
     }
     Map<String, JsonNode> fields = new HashMap<>();
     node.properties()
-        .forEach(
-            field -> {
-              if (!asked.contains(field.getKey())) {
-                fields.put(field.getKey(), field.getValue());
-              }
-            });
-    Map<String, UnknownFields> nested = new HashMap<>();
-    children.forEach(
-        (name, child) -> {
-          UnknownFields inside = child.extras();
-          if (!inside.isEmpty()) {
-            nested.put(name, inside);
+        .forEach(field -> {
+          if (!asked.contains(field.getKey())) {
+            fields.put(field.getKey(), field.getValue());
           }
         });
+    Map<String, UnknownFields> nested = new HashMap<>();
+    children.forEach((name, child) -> {
+      UnknownFields inside = child.extras();
+      if (!inside.isEmpty()) {
+        nested.put(name, inside);
+      }
+    });
     return fields.isEmpty() && nested.isEmpty()
         ? UnknownFields.NONE
         : new UnknownFields(fields, nested);

@@ -92,12 +92,11 @@ public final class JsonWriter {
   public <T> JsonWriter objects(
       String name, Map<String, T> entries, BiConsumer<JsonWriter, T> writer) {
     JsonWriter all = empty();
-    entries.forEach(
-        (key, value) -> {
-          JsonWriter one = empty();
-          writer.accept(one, value);
-          all.object(key, one);
-        });
+    entries.forEach((key, value) -> {
+      JsonWriter one = empty();
+      writer.accept(one, value);
+      all.object(key, one);
+    });
     return object(name, all);
   }
 

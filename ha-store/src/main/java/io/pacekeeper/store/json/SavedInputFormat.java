@@ -79,15 +79,14 @@ public final class SavedInputFormat {
   private static ConfigDocument withoutFencing(ConfigDocument config) {
     SortedMap<String, Application> applications = new TreeMap<>(config.applications());
     // No decision reads the refusals.
-    applications.replaceAll(
-        (name, of) ->
-            new Application(
-                of.version(),
-                Maps.transformValues(of.resources(), SavedInputFormat::withoutParameters),
-                FencingDefinition.NONE,
-                of.properties(),
-                of.withheld(),
-                /* refused= */ Map.of()));
+    applications.replaceAll((name, of) ->
+        new Application(
+            of.version(),
+            Maps.transformValues(of.resources(), SavedInputFormat::withoutParameters),
+            FencingDefinition.NONE,
+            of.properties(),
+            of.withheld(),
+            /* refused= */ Map.of()));
     return config.withApplications(applications);
   }
 

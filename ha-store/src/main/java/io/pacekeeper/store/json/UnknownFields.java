@@ -30,11 +30,10 @@ public record UnknownFields(Map<String, JsonNode> fields, Map<String, UnknownFie
    */
   public void addTo(ObjectNode target) {
     fields.forEach(target::putIfAbsent);
-    nested.forEach(
-        (name, extras) -> {
-          if (target.get(name) instanceof ObjectNode child) {
-            extras.addTo(child);
-          }
-        });
+    nested.forEach((name, extras) -> {
+      if (target.get(name) instanceof ObjectNode child) {
+        extras.addTo(child);
+      }
+    });
   }
 }

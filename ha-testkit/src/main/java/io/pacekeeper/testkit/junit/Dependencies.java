@@ -39,10 +39,9 @@ final class Dependencies {
   synchronized Optional<String> problem() {
     return named.entrySet().stream()
         .filter(one -> !declared.contains(one.getKey()))
-        .map(
-            one ->
-                "a constraint of %s names %s, which no node of this test has had, so the cluster has ignored it: correct the id, or give the nodes such a resource"
-                    .formatted(one.getValue(), one.getKey()))
+        .map(one ->
+            "a constraint of %s names %s, which no node of this test has had, so the cluster has ignored it: correct the id, or give the nodes such a resource"
+                .formatted(one.getValue(), one.getKey()))
         .findFirst();
   }
 }

@@ -45,11 +45,10 @@ final class DeviceCaller implements Fencer {
 
   private void returned(FencingCall call, FencingResult result, Consumer<? super Input> mailbox) {
     if (result.isSuccess() && call.action().isolates() && surroundings.switchesOff()) {
-      world.soon(
-          () -> {
-            surroundings.switchOff(call.node(), call.device());
-            answer(call, result, mailbox);
-          });
+      world.soon(() -> {
+        surroundings.switchOff(call.node(), call.device());
+        answer(call, result, mailbox);
+      });
     } else {
       answer(call, result, mailbox);
     }

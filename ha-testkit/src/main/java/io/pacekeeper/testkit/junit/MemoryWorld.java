@@ -313,13 +313,12 @@ final class MemoryWorld implements World {
 
     @Override
     public void fork(Consumer<Waiting> work) {
-      soon(
-          () -> {
-            TimelineCaller caller = new TimelineCaller(timeline, this::now, this::isAlive);
-            callers.removeIf(TimelineCaller::hasEnded);
-            callers.add(caller);
-            caller.start(work);
-          });
+      soon(() -> {
+        TimelineCaller caller = new TimelineCaller(timeline, this::now, this::isAlive);
+        callers.removeIf(TimelineCaller::hasEnded);
+        callers.add(caller);
+        caller.start(work);
+      });
     }
 
     private boolean isAlive() {

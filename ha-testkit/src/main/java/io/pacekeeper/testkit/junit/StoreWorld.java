@@ -56,10 +56,9 @@ final class StoreWorld implements World {
     LocalStore found =
         ServiceLoader.load(LocalStore.class)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "there is no ZooKeeper for tests: add io.pacekeeper:ha-zookeeper"));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "there is no ZooKeeper for tests: add io.pacekeeper:ha-zookeeper"));
     found.start();
     return new StoreWorld(found);
   }
@@ -161,13 +160,12 @@ final class StoreWorld implements World {
       CompletableFuture<Boolean> connected = new CompletableFuture<>();
       ClusterLayer layer = open(NodeSetup.of(builder));
       ClusterReader created = new ClusterReader(READER, layer::execute);
-      layer.start(
-          input -> {
-            if (input instanceof Input.Connected) {
-              connected.complete(true);
-            }
-            created.pass(input, other -> {});
-          });
+      layer.start(input -> {
+        if (input instanceof Input.Connected) {
+          connected.complete(true);
+        }
+        created.pass(input, other -> {});
+      });
       readerLayer = layer;
       connected.orTimeout(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
       reader = created;
@@ -222,15 +220,14 @@ final class StoreWorld implements World {
 
     @Override
     public void start(Consumer<? super Input.FromLayer> mailbox) {
-      layer.start(
-          input -> {
-            if (input instanceof Input.Connected connected) {
-              session = connected.session();
-            }
-            if (!abandoned) {
-              mailbox.accept(input);
-            }
-          });
+      layer.start(input -> {
+        if (input instanceof Input.Connected connected) {
+          session = connected.session();
+        }
+        if (!abandoned) {
+          mailbox.accept(input);
+        }
+      });
     }
 
     @Override

@@ -261,11 +261,10 @@ public final class TestCluster implements AutoCloseable {
   }
 
   private void act(Runnable action) {
-    world.call(
-        () -> {
-          action.run();
-          return true;
-        });
+    world.call(() -> {
+      action.run();
+      return true;
+    });
   }
 
   /** Starts a node again that was killed or has left, with new objects of its services. */
@@ -642,15 +641,14 @@ public final class TestCluster implements AutoCloseable {
         }
         former.add(node);
       }
-      world.call(
-          () -> {
-            for (TestMembership membership : leaving) {
-              membership.resume();
-              membership.reconnect();
-              membership.leave("the test is over");
-            }
-            return true;
-          });
+      world.call(() -> {
+        for (TestMembership membership : leaving) {
+          membership.resume();
+          membership.reconnect();
+          membership.leave("the test is over");
+        }
+        return true;
+      });
       world.run(world.maxWait(), () -> leaving.stream().allMatch(TestMembership::isOver));
       former.forEach(TestNode::cleanUp);
     } finally {

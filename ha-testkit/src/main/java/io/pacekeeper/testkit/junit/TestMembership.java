@@ -333,14 +333,13 @@ final class TestMembership extends AbstractMembership {
    */
   void cleanUp() {
     for (WatchedAgent left : running()) {
-      threads.execute(
-          () -> {
-            try {
-              left.stop();
-            } catch (Throwable e) {
-              LOG.debug("{} could not stop what was left of a killed node", node, e);
-            }
-          });
+      threads.execute(() -> {
+        try {
+          left.stop();
+        } catch (Throwable e) {
+          LOG.debug("{} could not stop what was left of a killed node", node, e);
+        }
+      });
     }
   }
 

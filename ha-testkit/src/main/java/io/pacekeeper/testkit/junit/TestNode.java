@@ -199,11 +199,10 @@ final class TestNode extends AbstractNode<TestMembership> {
   public void close() {
     beginClosing();
     leave("close was called")
-        .thenRun(
-            () -> {
-              active.close();
-              closed.complete(null);
-            });
+        .thenRun(() -> {
+          active.close();
+          closed.complete(null);
+        });
   }
 
   @Override
@@ -223,14 +222,13 @@ final class TestNode extends AbstractNode<TestMembership> {
   @Override
   protected void tellSoon() {
     if (listened && telling.compareAndSet(false, true)) {
-      world.soon(
-          () -> {
-            if (currentMembership() == null) {
-              telling.set(false);
-            } else {
-              threads.execute(this::tell);
-            }
-          });
+      world.soon(() -> {
+        if (currentMembership() == null) {
+          telling.set(false);
+        } else {
+          threads.execute(this::tell);
+        }
+      });
     }
   }
 

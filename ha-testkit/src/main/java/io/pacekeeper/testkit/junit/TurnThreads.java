@@ -142,15 +142,14 @@ final class TurnThreads implements ServiceThreads {
     this.timeout = timeout;
     this.group = new NodeThreads(node);
     this.threads =
-        Executors.newCachedThreadPool(
-            body ->
-                new ServiceThread(
-                    group,
-                    () -> {
-                      NODE.set(group);
-                      body.run();
-                    },
-                    node + "-service"));
+        Executors.newCachedThreadPool(body ->
+            new ServiceThread(
+                group,
+                () -> {
+                  NODE.set(group);
+                  body.run();
+                },
+                node + "-service"));
   }
 
   /** Returns whether the calling thread runs a task of any node. */
@@ -360,15 +359,14 @@ final class TurnThreads implements ServiceThreads {
     try {
       task.run();
     } finally {
-      locked(
-          () -> {
-            working.remove(self);
-            // A task can abandon its proxy thread and return while that thread is still parked.
-            // Parking has already decremented "running", so do not decrement it twice.
-            if (parked.remove(self) == null) {
-              countOut();
-            }
-          });
+      locked(() -> {
+        working.remove(self);
+        // A task can abandon its proxy thread and return while that thread is still parked.
+        // Parking has already decremented "running", so do not decrement it twice.
+        if (parked.remove(self) == null) {
+          countOut();
+        }
+      });
     }
   }
 

@@ -83,11 +83,10 @@ public final class SimulatedStore implements AutoCloseable {
 
   /** Returns when the leases were written, if the store's clock shows this time. */
   public LeaseTimes leaseTimes(Instant now) {
-    return done(
-        () ->
-            new LeaseTimes(
-                Maps.transformValues(leaseNanos, nanos -> now.minusNanos(timeline.nanos() - nanos)),
-                now));
+    return done(() ->
+        new LeaseTimes(
+            Maps.transformValues(leaseNanos, nanos -> now.minusNanos(timeline.nanos() - nanos)),
+            now));
   }
 
   /** Writes a document whatever is there. */
@@ -115,11 +114,10 @@ public final class SimulatedStore implements AutoCloseable {
 
   /** Returns what {@link #restore} goes back to. */
   public Backup backup() {
-    return done(
-        () ->
-            new Backup(
-                log.documents().values().stream().filter(one -> one.owner() == 0).toList(),
-                log.zxid()));
+    return done(() ->
+        new Backup(
+            log.documents().values().stream().filter(one -> one.owner() == 0).toList(),
+            log.zxid()));
   }
 
   /**
@@ -128,14 +126,13 @@ public final class SimulatedStore implements AutoCloseable {
    * @param numbersGoBack false if the numbers of transactions have caught up before anybody looks
    */
   public void restore(Backup backup, boolean numbersGoBack) {
-    done(
-        () -> {
-          sessions.values().forEach(this::end);
-          sessions.clear();
-          log.restore(backup.documents(), numbersGoBack ? backup.number() : log.zxid());
-          replicas.forEach(replica -> replica.restore(log));
-          return null;
-        });
+    done(() -> {
+      sessions.values().forEach(this::end);
+      sessions.clear();
+      log.restore(backup.documents(), numbersGoBack ? backup.number() : log.zxid());
+      replicas.forEach(replica -> replica.restore(log));
+      return null;
+    });
   }
 
   /** A promotion. Nodes use the store again when they have settled whether it has lost anything. */
@@ -155,18 +152,17 @@ public final class SimulatedStore implements AutoCloseable {
 
   /** Goes on from a replica as PostgreSQL does: sessions stay, and each client learns of it. */
   public void promote(Backup replica) {
-    done(
-        () -> {
-          replicas.forEach(server -> server.connections().forEach(ClientConnection::lose));
-          log.restore(
-              replica.documents().stream()
-                  .filter(one -> one.owner() == 0 || isAlive(one.owner()))
-                  .toList(),
-              replica.number());
-          replicas.forEach(server -> server.restore(log));
-          fork = new Fork(replica.number());
-          return null;
-        });
+    done(() -> {
+      replicas.forEach(server -> server.connections().forEach(ClientConnection::lose));
+      log.restore(
+          replica.documents().stream()
+              .filter(one -> one.owner() == 0 || isAlive(one.owner()))
+              .toList(),
+          replica.number());
+      replicas.forEach(server -> server.restore(log));
+      fork = new Fork(replica.number());
+      return null;
+    });
   }
 
   private boolean isAlive(long session) {
@@ -181,33 +177,30 @@ public final class SimulatedStore implements AutoCloseable {
 
   /** Ends a session as if the servers had not heard of it for too long. */
   public void expire(long session) {
-    done(
-        () -> {
-          ClientSession known = sessions.get(session);
-          if (known != null) {
-            end(known);
-          }
-          return null;
-        });
+    done(() -> {
+      ClientSession known = sessions.get(session);
+      if (known != null) {
+        end(known);
+      }
+      return null;
+    });
   }
 
   /** Takes the servers away: nothing is written, and connections break. */
   public void stop() {
-    done(
-        () -> {
-          loseQuorum();
-          dropConnections();
-          return null;
-        });
+    done(() -> {
+      loseQuorum();
+      dropConnections();
+      return null;
+    });
   }
 
   /** Brings the servers back; sessions have as long as at their beginning to be heard of. */
   public void restart() {
-    done(
-        () -> {
-          regainQuorum();
-          return null;
-        });
+    done(() -> {
+      regainQuorum();
+      return null;
+    });
   }
 
   /** Ends everything without a word; layers hear nothing any more. */

@@ -26,12 +26,11 @@ class AdminMessagesTest {
 
   @BeforeEach
   void start() {
-    cluster.start(
-        node ->
-            node.resource(service("ledger").prefers("node1", 100).build())
-                .resource(service("mailer").colocate("ledger", Score.INFINITY).build())
-                .resource(service("shard").cloned(clone -> clone.globallyUnique(true)).build())
-                .resource(broken("site").ticket("east", LossPolicy.STOP).build()));
+    cluster.start(node ->
+        node.resource(service("ledger").prefers("node1", 100).build())
+            .resource(service("mailer").colocate("ledger", Score.INFINITY).build())
+            .resource(service("shard").cloned(clone -> clone.globallyUnique(true)).build())
+            .resource(broken("site").ticket("east", LossPolicy.STOP).build()));
     cluster.advance(Duration.ofSeconds(10));
   }
 

@@ -46,15 +46,14 @@ class ApartFromShardsTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void shardsLeaveItANodeUnlessThatIsTheirLast(boolean grouped, TestCluster cluster) {
-    cluster.start(
-        node -> {
-          if (grouped) {
-            tenant.group("unit", 2);
-            node.resource(
-                Resource.whileOpen("cache", own -> () -> {}).shards(6).group("unit", 1).build());
-          }
-          node.resource(tenant.build()).resource(web.build());
-        });
+    cluster.start(node -> {
+      if (grouped) {
+        tenant.group("unit", 2);
+        node.resource(
+            Resource.whileOpen("cache", own -> () -> {}).shards(6).group("unit", 1).build());
+      }
+      node.resource(tenant.build()).resource(web.build());
+    });
     cluster.advance(ofMinutes(1));
     assertThat(stops).hasValue(0);
 
@@ -87,11 +86,10 @@ class ApartFromShardsTest {
   @Test
   void theyLeaveNoNodeToAServiceThatCannotStartAnyway(TestCluster cluster) {
     web.after("db");
-    cluster.start(
-        node ->
-            node.resource(tenant.build())
-                .resource(web.build())
-                .resource(Resource.whileOpen("db", own -> () -> {}).build()));
+    cluster.start(node ->
+        node.resource(tenant.build())
+            .resource(web.build())
+            .resource(Resource.whileOpen("db", own -> () -> {}).build()));
     cluster.awaitActive("web");
 
     cluster.admin().disable("db").apply();

@@ -31,18 +31,17 @@ class AsyncChangesTest {
 
   @BeforeEach
   void start() {
-    cluster.start(
-        node ->
-            node.resource(
-                Resource.whileOpen(
-                        "relay",
-                        activation ->
-                            () -> {
-                              if (stops.incrementAndGet() == 2) {
-                                inStop.run();
-                              }
-                            })
-                    .build()));
+    cluster.start(node ->
+        node.resource(
+            Resource.whileOpen(
+                    "relay",
+                    activation ->
+                        () -> {
+                          if (stops.incrementAndGet() == 2) {
+                            inStop.run();
+                          }
+                        })
+                .build()));
     dc = cluster.awaitActive("relay");
     assertThat(cluster.node(dc).status().dc().node()).isEqualTo(dc);
     List<String> others = cluster.nodes().stream().filter(node -> !node.equals(dc)).toList();

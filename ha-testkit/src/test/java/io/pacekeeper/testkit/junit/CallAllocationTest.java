@@ -29,10 +29,9 @@ class CallAllocationTest {
 
   @Test
   void neitherOnTheActiveNodeNorOnTheOther(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.resource(service("ledger").group("books", 1).build())
-                .resource(service("tenants").shards(4).build()));
+    cluster.start(node ->
+        node.resource(service("ledger").group("books", 1).build())
+            .resource(service("tenants").shards(4).build()));
     Activation activation =
         cluster.node(cluster.awaitActive("ledger")).activation("ledger").orElseThrow();
     cluster.nodes().forEach(name -> cluster.node(name).locate("ledger"));

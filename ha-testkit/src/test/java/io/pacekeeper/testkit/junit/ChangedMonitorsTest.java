@@ -160,10 +160,9 @@ class ChangedMonitorsTest {
 
   @Test
   void codeWithoutAMonitorMethodGoesOnWhenAMonitorIsInForce(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.application("shop", release.get())
-                .resource(release.get() == 1 ? new Unmonitored() : new Monitored()));
+    cluster.start(node ->
+        node.application("shop", release.get())
+            .resource(release.get() == 1 ? new Unmonitored() : new Monitored()));
     String old = cluster.awaitActive("job");
 
     roll(cluster, 2, old.equals("node3") ? "node2" : "node3");

@@ -40,14 +40,13 @@ class ChangingGroupsTest {
 
   private void start(Kind kind, String... members) {
     release = new Release(1, List.of(members), List.of());
-    cluster.start(
-        node -> {
-          node.application("shop", release.version());
-          for (String id : release.members()) {
-            node.resource(service(id, kind).group("g", POSITIONS.get(id)).build());
-          }
-          release.others().forEach(id -> node.resource(service(id, kind).build()));
-        });
+    cluster.start(node -> {
+      node.application("shop", release.version());
+      for (String id : release.members()) {
+        node.resource(service(id, kind).group("g", POSITIONS.get(id)).build());
+      }
+      release.others().forEach(id -> node.resource(service(id, kind).build()));
+    });
     cluster.advance(MINUTE);
     assertThat(cluster.activeOn(members[0])).isNotEmpty();
   }

@@ -39,24 +39,19 @@ class ClusterAdminTest {
   @BeforeEach
   void start() {
     AtomicInteger nodes = new AtomicInteger();
-    cluster.start(
-        node -> {
-          String name = "node" + nodes.incrementAndGet();
-          node.resource(ledger(name).stickiness(100).prefers("node1", 50).build())
-              .resource(service("mailer").prefers("node3", 500).after("ledger").build())
-              .resource(
-                  service("invoices")
-                      .group("payments", 1)
-                      .stickiness(100)
-                      .prefers("node2", 50)
-                      .build())
-              .resource(service("billing").group("payments", 2).build())
-              .resource(
-                  service("shard")
-                      .cloned(clone -> clone.max(4).nodeMax(2).globallyUnique(true))
-                      .build())
-              .resource(service("site").ticket("main", LossPolicy.STOP).build());
-        });
+    cluster.start(node -> {
+      String name = "node" + nodes.incrementAndGet();
+      node.resource(ledger(name).stickiness(100).prefers("node1", 50).build())
+          .resource(service("mailer").prefers("node3", 500).after("ledger").build())
+          .resource(
+              service("invoices").group("payments", 1).stickiness(100).prefers("node2", 50).build())
+          .resource(service("billing").group("payments", 2).build())
+          .resource(
+              service("shard")
+                  .cloned(clone -> clone.max(4).nodeMax(2).globallyUnique(true))
+                  .build())
+          .resource(service("site").ticket("main", LossPolicy.STOP).build());
+    });
     cluster.advance(MINUTE);
     assertThat(cluster.activeOn("ledger")).containsExactly("node1");
   }
@@ -356,17 +351,16 @@ class ClusterAdminTest {
     kinds.put(admin.nodeMaintenance("node3"), admin.endNodeMaintenance("node3"));
     kinds.put(admin.clusterMaintenance(), admin.endClusterMaintenance());
 
-    kinds.forEach(
-        (begin, end) -> {
-          begin.apply();
-          admin.ban("mailer", "node3").apply();
-          cluster.advance(Duration.ofSeconds(5));
-          assertThat(cluster.activeOn("mailer")).containsExactly("node3");
+    kinds.forEach((begin, end) -> {
+      begin.apply();
+      admin.ban("mailer", "node3").apply();
+      cluster.advance(Duration.ofSeconds(5));
+      assertThat(cluster.activeOn("mailer")).containsExactly("node3");
 
-          end.applyAndWait(MINUTE);
-          assertThat(cluster.activeOn("mailer")).hasSize(1).doesNotContain("node3");
-          admin.clear("mailer").applyAndWait(MINUTE);
-        });
+      end.applyAndWait(MINUTE);
+      assertThat(cluster.activeOn("mailer")).hasSize(1).doesNotContain("node3");
+      admin.clear("mailer").applyAndWait(MINUTE);
+    });
   }
 
   @Test

@@ -52,10 +52,9 @@ class ClusterPolicyTest {
 
   @Test
   void aPromotableGroupIsPromotedInOrderAndDemotedInReverse(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.resource(service("log").group("db", 0).promotable(clone -> {}).build())
-                .resource(service("index").group("db", 1).promotable(clone -> {}).build()));
+    cluster.start(node ->
+        node.resource(service("log").group("db", 0).promotable(clone -> {}).build())
+            .resource(service("index").group("db", 1).promotable(clone -> {}).build()));
     cluster.advance(REST);
     calls.clear();
     cluster.node("node1").leave();
@@ -75,10 +74,9 @@ class ClusterPolicyTest {
   @Test
   void anInstanceOfAUniqueGroupFailsOverAsAWhole(TestCluster cluster) {
     Consumer<ClonePolicy.Builder> shards = clone -> clone.globallyUnique(true).max(3).nodeMax(2);
-    cluster.start(
-        node ->
-            node.resource(service("log").group("db", 0).cloned(shards).build())
-                .resource(service("index").group("db", 1).cloned(shards).build()));
+    cluster.start(node ->
+        node.resource(service("log").group("db", 0).cloned(shards).build())
+            .resource(service("index").group("db", 1).cloned(shards).build()));
     cluster.advance(REST);
     calls.clear();
     cluster.crash("node2");
@@ -88,11 +86,10 @@ class ClusterPolicyTest {
 
   @Test
   void aGroupOfWhichOnlySomeMembersArePromotableHoldsNothingElseUp(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.resource(service("log").group("db", 0).promotable(clone -> {}).build())
-                .resource(service("index").group("db", 1).build())
-                .resource(service("mail").build()));
+    cluster.start(node ->
+        node.resource(service("log").group("db", 0).promotable(clone -> {}).build())
+            .resource(service("index").group("db", 1).build())
+            .resource(service("mail").build()));
     cluster.advance(REST);
     assertThat(calls).containsExactly("start mail0");
     assertThat(warnings(cluster)).contains("only some members of group db are promotable");
@@ -100,11 +97,10 @@ class ClusterPolicyTest {
 
   @Test
   void nothingStartsBelowTheMinimumOfMembersButWhatRunsGoesOn(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.clusterProperty("min-members", "3")
-                .resource(service("mail").prefers("node1", 9).build())
-                .resource(service("log").prefers("node3", 9).build()));
+    cluster.start(node ->
+        node.clusterProperty("min-members", "3")
+            .resource(service("mail").prefers("node1", 9).build())
+            .resource(service("log").prefers("node3", 9).build()));
     cluster.advance(REST);
     calls.clear();
     cluster.crash("node3");
@@ -118,16 +114,14 @@ class ClusterPolicyTest {
 
   @Test
   void aUtilizationThatDoesNotCountIsNamedInTheLog(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.listener(event -> calls.add(event.describe()))
-                .resource(service("mail").utilization("memory", 1).build()));
+    cluster.start(node ->
+        node.listener(event -> calls.add(event.describe()))
+            .resource(service("mail").utilization("memory", 1).build()));
     cluster.advance(REST);
     assertThat(calls)
-        .filteredOn(
-            line ->
-                line.contains(
-                    "the utilization of mail has no effect: set the cluster property placement-strategy"))
+        .filteredOn(line ->
+            line.contains(
+                "the utilization of mail has no effect: set the cluster property placement-strategy"))
         .hasSize(1);
   }
 

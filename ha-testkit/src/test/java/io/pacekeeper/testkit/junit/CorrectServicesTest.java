@@ -163,11 +163,10 @@ class CorrectServicesTest {
       CountDownLatch ending = new CountDownLatch(1);
       ended = ending;
       working = true;
-      activation.onRevoked(
-          () -> {
-            working = false;
-            ending.countDown();
-          });
+      activation.onRevoked(() -> {
+        working = false;
+        ending.countDown();
+      });
     }
 
     @Stop

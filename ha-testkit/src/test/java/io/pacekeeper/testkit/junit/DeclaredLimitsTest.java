@@ -33,10 +33,9 @@ class DeclaredLimitsTest {
 
   @Test
   void theFirstNodeRunsWhatFits(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.resource(service("audit").shards(4_999).checkpoints().build())
-                .resource(service("tenant").shards(2).checkpoints().build()));
+    cluster.start(node ->
+        node.resource(service("audit").shards(4_999).checkpoints().build())
+            .resource(service("tenant").shards(2).checkpoints().build()));
     cluster.advance(A_WHILE);
 
     assertThat(started).containsExactly("tenant", "tenant");
@@ -70,11 +69,10 @@ class DeclaredLimitsTest {
 
   @Test
   void eachRefusalHasItsOwnReason(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.resource(service("tenant").shards(2).checkpoints().build())
-                .resource(service("audit").shards(9_999).build())
-                .resource(service("index").shards(4_999).checkpoints().build()));
+    cluster.start(node ->
+        node.resource(service("tenant").shards(2).checkpoints().build())
+            .resource(service("audit").shards(9_999).build())
+            .resource(service("index").shards(4_999).checkpoints().build()));
     cluster.advance(A_WHILE);
 
     assertThat(cluster.node("node1").status().toText())
@@ -88,10 +86,9 @@ class DeclaredLimitsTest {
     cluster.start(node -> node.resource(service("tenant").shards(2).checkpoints().build()));
     cluster.advance(A_WHILE);
 
-    cluster.rollOut(
-        node ->
-            node.application("default", 2)
-                .resource(service("tenant").shards(6_000, 2).checkpoints().build()));
+    cluster.rollOut(node ->
+        node.application("default", 2)
+            .resource(service("tenant").shards(6_000, 2).checkpoints().build()));
     cluster.advance(A_WHILE);
 
     ClusterStatus status = cluster.node("node1").status();

@@ -36,10 +36,9 @@ class DeploymentsTest {
 
   @Test
   void aRollbackBringsBackTheServicesOfTheOldRelease(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.application("shop", release.get())
-                .resource(service(release.get() == 1 ? "legacy" : "search").build()));
+    cluster.start(node ->
+        node.application("shop", release.get())
+            .resource(service(release.get() == 1 ? "legacy" : "search").build()));
     cluster.awaitActive("legacy");
 
     deploy(cluster, 2);
@@ -50,13 +49,12 @@ class DeploymentsTest {
 
   @Test
   void theFirstVersionMayComeWithAName(TestCluster cluster) {
-    cluster.start(
-        node -> {
-          if (release.get() == 2) {
-            node.application("shop", 2);
-          }
-          node.resource(service("mail").priority(release.get()).build());
-        });
+    cluster.start(node -> {
+      if (release.get() == 2) {
+        node.application("shop", 2);
+      }
+      node.resource(service("mail").priority(release.get()).build());
+    });
     cluster.awaitActive("mail");
 
     deploy(cluster, 2);

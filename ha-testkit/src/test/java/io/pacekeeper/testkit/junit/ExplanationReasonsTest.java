@@ -94,12 +94,11 @@ class ExplanationReasonsTest {
 
   @Test
   void aJobIsPaused() {
-    cluster.start(
-        node ->
-            node.resource(
-                Job.cron("report", "@daily", ZoneOffset.UTC, run -> {})
-                    .makesUpForEarlier(true)
-                    .build()));
+    cluster.start(node ->
+        node.resource(
+            Job.cron("report", "@daily", ZoneOffset.UTC, run -> {})
+                .makesUpForEarlier(true)
+                .build()));
     cluster.advance(MINUTE);
 
     apply(ann.disable("report").because("audit"));

@@ -80,35 +80,29 @@ class FailedRoleChangesTest {
   /** Promotes on node1, with an address beside the primary and a backup away from it. */
   private void start(boolean notified, OnFail onFail, String... members) {
     OperationDefinition change = new OperationDefinition(TIME, onFail);
-    cluster.start(
-        node -> {
-          for (int i = 0; i < members.length; i++) {
-            Resource.Builder member =
-                service(members[i])
-                    .promotable(
-                        clone ->
-                            clone
-                                .promote(change)
-                                .demote(
-                                    onFail == OnFail.DEMOTE
-                                        ? PromotionPolicy.DEFAULT_OPERATION
-                                        : change))
-                    .monitor(Duration.ofSeconds(1), TIME, onFail, Role.PROMOTED)
-                    .prefers("node1", 50, Role.PROMOTED)
-                    .migrationThreshold(3);
-            member = members.length > 1 ? member.group("all", i) : member;
-            node.resource((notified ? member.notifications(TIME) : member).build());
-          }
-          node.resource(
-              service("address")
-                  .colocate("db", Score.INFINITY, Role.STARTED, Role.PROMOTED)
-                  .afterPromotion("db")
-                  .build());
-          node.resource(
-              service("backup")
-                  .colocate("db", -Score.INFINITY, Role.STARTED, Role.PROMOTED)
-                  .build());
-        });
+    cluster.start(node -> {
+      for (int i = 0; i < members.length; i++) {
+        Resource.Builder member =
+            service(members[i])
+                .promotable(clone ->
+                    clone
+                        .promote(change)
+                        .demote(
+                            onFail == OnFail.DEMOTE ? PromotionPolicy.DEFAULT_OPERATION : change))
+                .monitor(Duration.ofSeconds(1), TIME, onFail, Role.PROMOTED)
+                .prefers("node1", 50, Role.PROMOTED)
+                .migrationThreshold(3);
+        member = members.length > 1 ? member.group("all", i) : member;
+        node.resource((notified ? member.notifications(TIME) : member).build());
+      }
+      node.resource(
+          service("address")
+              .colocate("db", Score.INFINITY, Role.STARTED, Role.PROMOTED)
+              .afterPromotion("db")
+              .build());
+      node.resource(
+          service("backup").colocate("db", -Score.INFINITY, Role.STARTED, Role.PROMOTED).build());
+    });
     cluster.advance(TIME);
     assertThat(cluster.activeOn("address")).containsExactly("node1");
     calls.clear();

@@ -96,13 +96,10 @@ class FailedServicesTest {
   @Test
   void aServiceThatRunsTwiceIsFound() {
     try (TestCluster cluster = TestCluster.inMemory(2)) {
-      cluster.start(
-          node ->
-              node.resource(
-                      Resource.whileOpen("ledger", activation -> () -> {})
-                          .cloned(clone -> {})
-                          .build())
-                  .resource(Resource.whileOpen("mail", activation -> () -> {}).build()));
+      cluster.start(node ->
+          node.resource(
+                  Resource.whileOpen("ledger", activation -> () -> {}).cloned(clone -> {}).build())
+              .resource(Resource.whileOpen("mail", activation -> () -> {}).build()));
       cluster.await(() -> cluster.activeOn("ledger").size() == 2);
       assertThatThrownBy(cluster::assertAtMostOneActive)
           .isInstanceOf(AssertionError.class)

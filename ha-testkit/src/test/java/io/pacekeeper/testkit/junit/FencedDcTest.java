@@ -115,14 +115,13 @@ class FencedDcTest {
                 })
             .prefers(home, 1000)
             .build();
-    cluster.start(
-        node ->
-            node.resource(ledger)
-                .fencingDevice(
-                    FencingDeviceDefinition.builder("power").build(),
-                    target -> {
-                      events.add("fence " + target.node());
-                      return FencingResult.succeeded();
-                    }));
+    cluster.start(node ->
+        node.resource(ledger)
+            .fencingDevice(
+                FencingDeviceDefinition.builder("power").build(),
+                target -> {
+                  events.add("fence " + target.node());
+                  return FencingResult.succeeded();
+                }));
   }
 }

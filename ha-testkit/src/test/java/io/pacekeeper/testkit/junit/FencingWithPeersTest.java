@@ -32,16 +32,15 @@ class FencingWithPeersTest {
             .prefers(home, 1000)
             .ticket("site", policy)
             .build();
-    cluster.start(
-        node ->
-            node.peerPort(7400)
-                .resource(ledger)
-                .fencingDevice(
-                    FencingDeviceDefinition.builder("power").build(),
-                    target -> {
-                      events.add("fence " + target.node());
-                      return answer;
-                    }));
+    cluster.start(node ->
+        node.peerPort(7400)
+            .resource(ledger)
+            .fencingDevice(
+                FencingDeviceDefinition.builder("power").build(),
+                target -> {
+                  events.add("fence " + target.node());
+                  return answer;
+                }));
     cluster.admin().grantTicket("site").apply();
     cluster.advance(ofSeconds(15));
     events.clear();
@@ -65,10 +64,9 @@ class FencingWithPeersTest {
     cluster.nodes().forEach(cluster::cutOffFromStore);
 
     assertThat(cluster.admin().revokeTicket("site").apply().messages())
-        .anyMatch(
-            line ->
-                line.contains("node3 did not confirm")
-                    && line.contains("may still run on the promises"));
+        .anyMatch(line ->
+            line.contains("node3 did not confirm")
+                && line.contains("may still run on the promises"));
     assertThat(cluster.activeOn("ledger")).containsExactly("node3");
   }
 

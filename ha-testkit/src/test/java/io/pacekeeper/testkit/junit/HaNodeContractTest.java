@@ -157,11 +157,10 @@ class HaNodeContractTest {
 
     @Test
     void aCloseInACallbackIsCompleteOnlyAfterTheNodeHasLeft() {
-      assertCompletesAfterTheEnd(
-          () -> {
-            node.close();
-            return node.whenClosed();
-          });
+      assertCompletesAfterTheEnd(() -> {
+        node.close();
+        return node.whenClosed();
+      });
     }
 
     private void assertCompletesAfterTheEnd(Supplier<CompletionStage<Void>> ending) {

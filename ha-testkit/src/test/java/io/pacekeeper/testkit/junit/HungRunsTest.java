@@ -58,11 +58,10 @@ class HungRunsTest {
   private String start(int nodes, Job job, Resource... others) {
     cluster = TestCluster.inMemory(nodes);
     Resource shared = job.build();
-    cluster.start(
-        node -> {
-          node.resource(shared).listener(events::add);
-          List.of(others).forEach(node::resource);
-        });
+    cluster.start(node -> {
+      node.resource(shared).listener(events::add);
+      List.of(others).forEach(node::resource);
+    });
     cluster.await(() -> runs.size() == 1);
     return cluster.awaitActive("job");
   }
@@ -199,10 +198,9 @@ class HungRunsTest {
 
     assertGoesOn();
     assertThat(events)
-        .noneMatch(
-            event ->
-                event instanceof ClusterEvent.ResourceStopped stopped
-                    && stopped.resource().equals("pool"));
+        .noneMatch(event ->
+            event instanceof ClusterEvent.ResourceStopped stopped
+                && stopped.resource().equals("pool"));
   }
 
   @Test

@@ -109,9 +109,8 @@ class IdleReleasesTest {
   void shardsGoOnAmongTheOldNodesWithTheNumberOfTheIdleRelease() {
     cluster.rollOut(node -> node.resource(service("tenant").shards(2).build()));
     String canary =
-        cluster.addNode(
-            node ->
-                node.application("default", 2).resource(service("tenant").shards(3, 2).build()));
+        cluster.addNode(node ->
+            node.application("default", 2).resource(service("tenant").shards(3, 2).build()));
     cluster.advance(A_WHILE);
 
     cluster.admin().standby(canary).apply();

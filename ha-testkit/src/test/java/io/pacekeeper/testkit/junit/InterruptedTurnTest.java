@@ -22,15 +22,14 @@ class InterruptedTurnTest {
     for (int round = 0; round < ROUNDS; round++) {
       CompletableFuture<Thread> task = new CompletableFuture<>();
       AtomicBoolean ended = new AtomicBoolean();
-      threads.execute(
-          () -> {
-            task.complete(Thread.currentThread());
-            try {
-              threads.park(new CompletableFuture<>());
-            } catch (InterruptedException e) {
-              ended.set(true);
-            }
-          });
+      threads.execute(() -> {
+        task.complete(Thread.currentThread());
+        try {
+          threads.park(new CompletableFuture<>());
+        } catch (InterruptedException e) {
+          ended.set(true);
+        }
+      });
 
       task.join().interrupt();
       threads.awaitInterrupted();

@@ -37,12 +37,11 @@ class JobPermitsTest {
   @Test
   @Tag("slow")
   void aHundredRunAtOnceAndTheOthersMissNothing() {
-    cluster.start(
-        node -> {
-          for (int i = 0; i < 105; i++) {
-            node.resource(minutely("job" + i, 80).build());
-          }
-        });
+    cluster.start(node -> {
+      for (int i = 0; i < 105; i++) {
+        node.resource(minutely("job" + i, 80).build());
+      }
+    });
 
     cluster.advance(ofSeconds(100));
     assertThat(runs).hasSize(100);
@@ -53,11 +52,8 @@ class JobPermitsTest {
 
   @Test
   void aRunThatWaitsForRoomIsNotInterruptedByACrash() {
-    cluster.start(
-        node ->
-            node.jobThreads(1)
-                .resource(minutely("a", 50).build())
-                .resource(minutely("b", 50).build()));
+    cluster.start(node ->
+        node.jobThreads(1).resource(minutely("a", 50).build()).resource(minutely("b", 50).build()));
     cluster.await(() -> runs.size() == 1);
 
     cluster.crash("node1");
@@ -69,11 +65,10 @@ class JobPermitsTest {
 
   @Test
   void aTriggerWithoutRoomIsRefusedAndChangesNothing() {
-    cluster.start(
-        node ->
-            node.jobThreads(1)
-                .resource(minutely("a", 30).build())
-                .resource(Job.cron("b", "@yearly", ZoneOffset.UTC, runs::add).build()));
+    cluster.start(node ->
+        node.jobThreads(1)
+            .resource(minutely("a", 30).build())
+            .resource(Job.cron("b", "@yearly", ZoneOffset.UTC, runs::add).build()));
     cluster.await(() -> runs.size() == 1);
 
     assertThatThrownBy(cluster.admin().trigger("b")::apply)
@@ -103,14 +98,13 @@ class JobPermitsTest {
 
   @Test
   void aPausedJobBeginsNoRunWhileItsStopWaitsForItsGroup() {
-    cluster.start(
-        node ->
-            node.resource(minutely("first", 0).resource(it -> it.group("batch", 1)).build())
-                .resource(
-                    minutely("second", 240)
-                        .stopTimeout(ofMinutes(5))
-                        .resource(it -> it.group("batch", 2))
-                        .build()));
+    cluster.start(node ->
+        node.resource(minutely("first", 0).resource(it -> it.group("batch", 1)).build())
+            .resource(
+                minutely("second", 240)
+                    .stopTimeout(ofMinutes(5))
+                    .resource(it -> it.group("batch", 2))
+                    .build()));
     cluster.await(() -> runs.size() == 2);
 
     cluster.admin().disable("first").apply();

@@ -56,10 +56,9 @@ class JobRequestsTest {
               }
               billed.add(run.dueTime());
             });
-    cluster.start(
-        node ->
-            node.resource(options.apply(job.catchUp(20)).build())
-                .resource(Resource.whileOpen("ledger", activation -> () -> {}).build()));
+    cluster.start(node ->
+        node.resource(options.apply(job.catchUp(20)).build())
+            .resource(Resource.whileOpen("ledger", activation -> () -> {}).build()));
     cluster.await(() -> !failed.isEmpty() || !billed.isEmpty());
     cluster.advance(ofSeconds(1));
   }

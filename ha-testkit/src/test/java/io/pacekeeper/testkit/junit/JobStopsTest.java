@@ -42,15 +42,14 @@ class JobStopsTest {
   }
 
   private void runOn(String home, Job job) {
-    cluster.start(
-        node ->
-            node.resource(Resource.whileOpen("web", it -> () -> {}).prefers(home, 100).build())
-                .resource(
-                    Resource.whileOpen("pool", it -> () -> {})
-                        .group("batch", 1)
-                        .prefers(home, 100)
-                        .build())
-                .resource(job.resource(it -> it.group("batch", 2)).build()));
+    cluster.start(node ->
+        node.resource(Resource.whileOpen("web", it -> () -> {}).prefers(home, 100).build())
+            .resource(
+                Resource.whileOpen("pool", it -> () -> {})
+                    .group("batch", 1)
+                    .prefers(home, 100)
+                    .build())
+            .resource(job.resource(it -> it.group("batch", 2)).build()));
     cluster.await(() -> runs.size() == 1);
     assertThat(cluster.activeOn("job")).containsExactly(home);
   }
@@ -146,10 +145,9 @@ class JobStopsTest {
                 run -> {
                   run.onCancel(() -> cancelled.add("closed")).close();
                   run.onCancel(() -> cancelled.add("open"));
-                  run.onCancel(
-                      () -> {
-                        throw new SQLException("gone");
-                      });
+                  run.onCancel(() -> {
+                    throw new SQLException("gone");
+                  });
                   query(run);
                   run.onCancel(() -> cancelled.add("late"));
                 })

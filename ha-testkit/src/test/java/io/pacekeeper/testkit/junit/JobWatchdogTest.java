@@ -30,11 +30,10 @@ class JobWatchdogTest {
   void aRunIsDue() {
     Resource job =
         Job.cron("report", "5 0 * * * *", ZoneOffset.UTC, run -> runs.incrementAndGet()).build();
-    cluster.start(
-        node ->
-            node.resource(
-                Resource.of(job.definition(), () -> withSlowCompanion(job.newAgent()))
-                    .withCheckpoints(true)));
+    cluster.start(node ->
+        node.resource(
+            Resource.of(job.definition(), () -> withSlowCompanion(job.newAgent()))
+                .withCheckpoints(true)));
     cluster.advance(ofSeconds(10));
   }
 

@@ -338,12 +338,11 @@ class JobsOfAServiceTest {
 
   @Test
   void aReleaseThatTiesTheJobBringsItToTheService() {
-    cluster.start(
-        node -> {
-          Ledger ledger = new Ledger();
-          node.resource(AnnotatedResource.of(ledger));
-          Job.annotated(new Statements()).forEach(node::resource);
-        });
+    cluster.start(node -> {
+      Ledger ledger = new Ledger();
+      node.resource(AnnotatedResource.of(ledger));
+      Job.annotated(new Statements()).forEach(node::resource);
+    });
     cluster.awaitActive("ledger");
 
     cluster.rollOut(node -> node.resource(new Ledger()));

@@ -66,15 +66,13 @@ class JobsTest {
   }
 
   private String start(Job job) {
-    cluster.start(
-        node ->
-            node.resource(job.build())
-                .listener(
-                    event -> {
-                      if (event instanceof ClusterEvent.Warned) {
-                        warnings.add(event.describe());
-                      }
-                    }));
+    cluster.start(node ->
+        node.resource(job.build())
+            .listener(event -> {
+              if (event instanceof ClusterEvent.Warned) {
+                warnings.add(event.describe());
+              }
+            }));
     return cluster.awaitActive("job");
   }
 
@@ -188,21 +186,20 @@ class JobsTest {
 
   @Test
   void jobsSpreadAndTheirStopsKeepNothingElseWaiting() {
-    cluster.start(
-        node -> {
-          node.operationThreads(1).resource(Resource.whileOpen("service", it -> () -> {}).build());
-          for (int i = 0; i < 9; i++) {
-            node.resource(
-                Job.fixedRate(
-                        "job" + i,
-                        ofMinutes(60),
-                        run -> {
-                          runs.add(run);
-                          taking(50).run(run);
-                        })
-                    .build());
-          }
-        });
+    cluster.start(node -> {
+      node.operationThreads(1).resource(Resource.whileOpen("service", it -> () -> {}).build());
+      for (int i = 0; i < 9; i++) {
+        node.resource(
+            Job.fixedRate(
+                    "job" + i,
+                    ofMinutes(60),
+                    run -> {
+                      runs.add(run);
+                      taking(50).run(run);
+                    })
+                .build());
+      }
+    });
     cluster.await(() -> runs.size() == 9);
     String node = cluster.awaitActive("service");
 
@@ -358,10 +355,9 @@ class JobsTest {
   @Test
   void aRunEndsAlthoughItsExceptionCannotBePrinted() {
     start(
-        minutely(
-            run -> {
-              throw new BrokenException();
-            }));
+        minutely(run -> {
+          throw new BrokenException();
+        }));
 
     assertThat(cluster.advanceToNextRun("job").failure()).endsWith("BrokenException");
   }
@@ -399,11 +395,10 @@ class JobsTest {
 
   @Test
   void aJobThatIsOnlyDueDoesNotHoldUpAShutdownInAnOutage() {
-    cluster.start(
-        node ->
-            node.peerPort(7000)
-                .drainTimeout(ofSeconds(10))
-                .resource(minutely(run -> {}).stopTimeout(ofMinutes(4)).build()));
+    cluster.start(node ->
+        node.peerPort(7000)
+            .drainTimeout(ofSeconds(10))
+            .resource(minutely(run -> {}).stopTimeout(ofMinutes(4)).build()));
     cluster.advance(ofSeconds(110));
     HaNode node = cluster.node(cluster.awaitActive("job"));
     cluster.nodes().forEach(cluster::cutOffFromStore);

@@ -99,10 +99,9 @@ class JobsTurnedOffTest {
 
   @Test
   void theBuilderTurnsThemOffTooAndARequestForARunSaysSo() {
-    cluster.rollOut(
-        node ->
-            node.resource(Job.cron("billing", "-", run -> {}).build())
-                .resource(Job.cron("mail", "-", ZoneOffset.UTC, run -> {}).build()));
+    cluster.rollOut(node ->
+        node.resource(Job.cron("billing", "-", run -> {}).build())
+            .resource(Job.cron("mail", "-", ZoneOffset.UTC, run -> {}).build()));
 
     assertThatThrownBy(cluster.admin().trigger("billing")::apply)
         .hasMessageContaining("job billing is turned off");

@@ -49,11 +49,9 @@ class KitForClonesTest {
   }
 
   private void startWithDevice(Resource resource, Supplier<FencingResult> answer) {
-    cluster.start(
-        node ->
-            node.resource(resource)
-                .fencingDevice(
-                    FencingDeviceDefinition.builder("power").build(), host -> answer.get()));
+    cluster.start(node ->
+        node.resource(resource)
+            .fencingDevice(FencingDeviceDefinition.builder("power").build(), host -> answer.get()));
     cluster.advance(ofSeconds(30));
   }
 

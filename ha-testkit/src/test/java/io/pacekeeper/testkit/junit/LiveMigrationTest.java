@@ -104,9 +104,8 @@ class LiveMigrationTest {
 
   @Test
   void aFailedServiceIsNotAskedForItsState(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.resource(cart("cart").monitor(TIMEOUT, TIMEOUT).migrationThreshold(1).build()));
+    cluster.start(node ->
+        node.resource(cart("cart").monitor(TIMEOUT, TIMEOUT).migrationThreshold(1).build()));
     String first = cluster.awaitActive("cart");
     cluster.failMonitor("cart");
     cluster.awaitMove("cart", first);
@@ -156,10 +155,9 @@ class LiveMigrationTest {
   @Test
   void theLimitLetsManyStatesOfTheLargestSizeThrough(TestCluster cluster) {
     leaving = () -> new byte[MigrationPolicy.MAX_STATE_BYTES];
-    cluster.start(
-        node ->
-            IntStream.range(0, 12)
-                .forEach(i -> node.resource(cart("cart" + i).prefers("node1", 10).build())));
+    cluster.start(node ->
+        IntStream.range(0, 12)
+            .forEach(i -> node.resource(cart("cart" + i).prefers("node1", 10).build())));
     cluster.advance(TIMEOUT);
     calls.clear();
     cluster.node("node1").leave();
@@ -169,11 +167,10 @@ class LiveMigrationTest {
 
   @Test
   void aGroupMigratesAlthoughItIsLargerThanTheLimit(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.clusterProperty("migration-limit", "1")
-                .resource(cart("cart").group("shop", 0).build())
-                .resource(cart("till").group("shop", 1).build()));
+    cluster.start(node ->
+        node.clusterProperty("migration-limit", "1")
+            .resource(cart("cart").group("shop", 0).build())
+            .resource(cart("till").group("shop", 1).build()));
     String first = cluster.awaitActive("till");
     calls.clear();
     move(cluster, first);

@@ -24,10 +24,9 @@ class MisspeltDependencyTest {
 
   @Test
   void theLogWarnsOnceAndTheTestFails() {
-    cluster.start(
-        node ->
-            node.resource(service("database").build())
-                .resource(service("ledger").after("databse").build()));
+    cluster.start(node ->
+        node.resource(service("database").build())
+            .resource(service("ledger").after("databse").build()));
     cluster.node(cluster.awaitActive("ledger")).release("ledger");
     cluster.advance(ofMinutes(1));
 
@@ -44,11 +43,10 @@ class MisspeltDependencyTest {
 
   @Test
   void aJobThatIsTurnedOffIsNoMistake() {
-    cluster.start(
-        node -> {
-          node.resource(service("ledger").after("warm").build());
-          Job.annotated(new Warming()).forEach(node::resource);
-        });
+    cluster.start(node -> {
+      node.resource(service("ledger").after("warm").build());
+      Job.annotated(new Warming()).forEach(node::resource);
+    });
 
     assertThatCode(cluster::close).doesNotThrowAnyException();
   }

@@ -26,12 +26,11 @@ class MisspeltNamesTest {
   private Consumer<NodeBuilder<?>> with(Resource.Builder resource) {
     return node ->
         node.resource(resource.build())
-            .listener(
-                event -> {
-                  if (event instanceof ClusterEvent.Warned warned) {
-                    warnings.add(warned.warning());
-                  }
-                });
+            .listener(event -> {
+              if (event instanceof ClusterEvent.Warned warned) {
+                warnings.add(warned.warning());
+              }
+            });
   }
 
   private HaNode start(Resource.Builder ledger) {

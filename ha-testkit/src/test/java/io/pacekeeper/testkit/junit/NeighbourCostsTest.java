@@ -44,11 +44,10 @@ class NeighbourCostsTest {
 
   @Test
   void aStopThatWaitsForARunDoesNotSlowTheStepsOfOthers() {
-    start(
-        node ->
-            node.clusterProperty("node-action-limit", "1")
-                .resource(report().build())
-                .resource(service("tenant").shards(60).build()));
+    start(node ->
+        node.clusterProperty("node-action-limit", "1")
+            .resource(report().build())
+            .resource(service("tenant").shards(60).build()));
     cluster.admin().disable("report").apply();
     cluster.admin().disable("tenant").apply();
     cluster.advance(ofSeconds(4));
@@ -76,13 +75,11 @@ class NeighbourCostsTest {
             return true;
           }
         };
-    start(
-        node ->
-            node.operationThreads(8)
-                .clusterProperty(limit, value)
-                .resource(
-                    Resource.of("web", () -> web).monitor(ofSeconds(10), ofSeconds(5)).build())
-                .resource(service("tenant", shard -> connect(shard, 15)).shards(80).build()));
+    start(node ->
+        node.operationThreads(8)
+            .clusterProperty(limit, value)
+            .resource(Resource.of("web", () -> web).monitor(ofSeconds(10), ofSeconds(5)).build())
+            .resource(service("tenant", shard -> connect(shard, 15)).shards(80).build()));
     broken = true;
     fail("tenant", 80);
     monitors.set(0);
@@ -149,13 +146,12 @@ class NeighbourCostsTest {
 
   @Test
   void aServiceAfterShardsDoesNotWaitForTheirRetries() {
-    start(
-        node ->
-            node.resource(service("api").after("tenant").build())
-                .resource(
-                    service("tenant", shard -> connect(shard, 5 + shard.instance()))
-                        .shards(24)
-                        .build()));
+    start(node ->
+        node.resource(service("api").after("tenant").build())
+            .resource(
+                service("tenant", shard -> connect(shard, 5 + shard.instance()))
+                    .shards(24)
+                    .build()));
     broken = true;
     fail("tenant", 12);
     cluster.advance(ofMinutes(1));
@@ -204,11 +200,10 @@ class NeighbourCostsTest {
     if (colocated) {
       web.colocate("tenant", 100);
     }
-    start(
-        node ->
-            limited(node, 100)
-                .resource(web.build())
-                .resource(service("tenant").shards(shards).utilization(MEMORY, 10).build()));
+    start(node ->
+        limited(node, 100)
+            .resource(web.build())
+            .resource(service("tenant").shards(shards).utilization(MEMORY, 10).build()));
     String own = cluster.awaitActive("web");
     if (!crash.equals("none")) {
       cluster.crash(crash.equals("own") ? own : own.equals("node3") ? "node2" : "node3");
@@ -260,17 +255,15 @@ class NeighbourCostsTest {
         Resource.whileOpen("archive", own -> () -> own.timer().pause(ofMinutes(4)))
             .prefers("node3", 10);
     Resource web = service("web").prefers("node3", 10).build();
-    start(
-        node ->
-            node.application("shop", 1)
-                .resource(web)
-                .resource(archive.stop(ofMinutes(5), OnFail.FENCE).build()));
+    start(node ->
+        node.application("shop", 1)
+            .resource(web)
+            .resource(archive.stop(ofMinutes(5), OnFail.FENCE).build()));
     cluster.admin().disable("archive").apply();
-    cluster.addNode(
-        node ->
-            node.application("shop", 2)
-                .resource(web)
-                .resource(archive.stop(ofSeconds(5), OnFail.FENCE).build()));
+    cluster.addNode(node ->
+        node.application("shop", 2)
+            .resource(web)
+            .resource(archive.stop(ofSeconds(5), OnFail.FENCE).build()));
     cluster.advance(ofSeconds(10));
     fail("web", 1);
     cluster.advance(ofMinutes(5));
@@ -283,23 +276,18 @@ class NeighbourCostsTest {
   void nothingIsSentToANodeOnWhichTheCloneThatItNeedsWaitsForStops() {
     List<Activation> onFirstNode = new CopyOnWriteArrayList<>();
     AtomicInteger nodes = new AtomicInteger();
-    start(
-        node ->
-            node.resource(
-                    service("pool", nodes.incrementAndGet() == 1 ? onFirstNode::add : any -> {})
-                        .cloned(clone -> {})
-                        .build())
-                .resource(
-                    service("api")
-                        .after("pool")
-                        .prefers("node2", 200)
-                        .prefers("node1", 100)
-                        .build())
-                .resource(
-                    Resource.whileOpen("archive", own -> () -> own.timer().pause(ofSeconds(15)))
-                        .after("pool")
-                        .prefers("node1", 100)
-                        .build()));
+    start(node ->
+        node.resource(
+                service("pool", nodes.incrementAndGet() == 1 ? onFirstNode::add : any -> {})
+                    .cloned(clone -> {})
+                    .build())
+            .resource(
+                service("api").after("pool").prefers("node2", 200).prefers("node1", 100).build())
+            .resource(
+                Resource.whileOpen("archive", own -> () -> own.timer().pause(ofSeconds(15)))
+                    .after("pool")
+                    .prefers("node1", 100)
+                    .build()));
     onFirstNode.get(0).failed("a fault");
     cluster.advance(ofSeconds(2));
 
@@ -313,21 +301,20 @@ class NeighbourCostsTest {
   void whatStartsAfterACloneLeavesTheNodeOnWhichThatWaitsForASlowStop() {
     List<Activation> onFirstNode = new CopyOnWriteArrayList<>();
     AtomicInteger nodes = new AtomicInteger();
-    start(
-        node ->
-            node.resource(
-                    service("pool", nodes.incrementAndGet() == 1 ? onFirstNode::add : any -> {})
-                        .cloned(clone -> {})
-                        .build())
-                .resource(service("api").after("pool").prefers("node1", 100).build())
-                .resource(
-                    service("mail")
-                        .after("pool")
-                        .prefers("node1", 100)
-                        .stickiness(Score.INFINITY)
-                        .build())
-                .resource(service("tenant").shards(12).after("pool").build())
-                .resource(slowToStop("archive").after("pool").prefers("node1", 100).build()));
+    start(node ->
+        node.resource(
+                service("pool", nodes.incrementAndGet() == 1 ? onFirstNode::add : any -> {})
+                    .cloned(clone -> {})
+                    .build())
+            .resource(service("api").after("pool").prefers("node1", 100).build())
+            .resource(
+                service("mail")
+                    .after("pool")
+                    .prefers("node1", 100)
+                    .stickiness(Score.INFINITY)
+                    .build())
+            .resource(service("tenant").shards(12).after("pool").build())
+            .resource(slowToStop("archive").after("pool").prefers("node1", 100).build()));
     onFirstNode.get(0).failed("a fault");
     cluster.advance(ofSeconds(10));
 
@@ -347,16 +334,15 @@ class NeighbourCostsTest {
           attempts.incrementAndGet();
           own.timer().pause(ofSeconds(10));
         };
-    start(
-        node ->
-            node.operationThreads(8)
-                .resource(service("web", slowly).prefers("node1", 100).prefers("node2", 50).build())
-                .resource(
-                    service("tenant", shard -> connect(shard, 5 + shard.instance() % 11))
-                        .shards(40)
-                        .prefers("node1", -Score.INFINITY)
-                        .prefers("node2", -Score.INFINITY)
-                        .build()));
+    start(node ->
+        node.operationThreads(8)
+            .resource(service("web", slowly).prefers("node1", 100).prefers("node2", 50).build())
+            .resource(
+                service("tenant", shard -> connect(shard, 5 + shard.instance() % 11))
+                    .shards(40)
+                    .prefers("node1", -Score.INFINITY)
+                    .prefers("node2", -Score.INFINITY)
+                    .build()));
     broken = true;
     fail("tenant", 40);
     attempts.set(0);
@@ -399,11 +385,10 @@ class NeighbourCostsTest {
     Resource api = service("api").after("tenant").prefers("node1", 100).build();
     start(node -> node.resource(api).resource(service("tenant").shards(60).build()));
     broken = true;
-    cluster.addNode(
-        node ->
-            node.operationThreads(2)
-                .resource(api)
-                .resource(service("tenant", shard -> connect(shard, 10)).shards(60).build()));
+    cluster.addNode(node ->
+        node.operationThreads(2)
+            .resource(api)
+            .resource(service("tenant", shard -> connect(shard, 10)).shards(60).build()));
     cluster.advance(ofSeconds(5));
     cluster.crash("node1");
     cluster.advance(ofSeconds(45));

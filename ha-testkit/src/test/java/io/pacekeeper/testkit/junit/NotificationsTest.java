@@ -55,10 +55,8 @@ class NotificationsTest {
     @Notify(timeout = "10s")
     public void notified(Notification news) throws Exception {
       news.affected()
-          .forEach(
-              one ->
-                  calls.add(
-                      "%s: %s %s %s".formatted(node, news.when(), news.operation(), one.node())));
+          .forEach(one ->
+              calls.add("%s: %s %s %s".formatted(node, news.when(), news.operation(), one.node())));
       listening.call();
     }
   }

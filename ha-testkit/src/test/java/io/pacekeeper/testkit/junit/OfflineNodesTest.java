@@ -18,10 +18,9 @@ class OfflineNodesTest {
   /** Only node1 is in the east, and it is the only node that is left. */
   private Diagnosis loseTheWest(UnaryOperator<Resource.Builder> placed) {
     AtomicInteger count = new AtomicInteger();
-    cluster.start(
-        node ->
-            node.attribute("zone", count.incrementAndGet() == 1 ? "east" : "west")
-                .resource(placed.apply(Resource.whileOpen("ledger", any -> () -> {})).build()));
+    cluster.start(node ->
+        node.attribute("zone", count.incrementAndGet() == 1 ? "east" : "west")
+            .resource(placed.apply(Resource.whileOpen("ledger", any -> () -> {})).build()));
     cluster.awaitActive("ledger");
     cluster.crash("node2");
     cluster.crash("node3");

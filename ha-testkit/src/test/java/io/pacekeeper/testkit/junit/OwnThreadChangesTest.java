@@ -28,13 +28,12 @@ class OwnThreadChangesTest {
     CountDownLatch workerIsBack = new CountDownLatch(1);
     CountDownLatch stopped = new CountDownLatch(1);
     try (TestCluster cluster = TestCluster.inMemory(2)) {
-      cluster.start(
-          node ->
-              node.resource(
-                  Resource.whileOpen("relay", activation -> workerIsBack::await)
-                      .prefers("node1", 1)
-                      .stickiness(100)
-                      .build()));
+      cluster.start(node ->
+          node.resource(
+              Resource.whileOpen("relay", activation -> workerIsBack::await)
+                  .prefers("node1", 1)
+                  .stickiness(100)
+                  .build()));
       HaNode home = cluster.node(cluster.awaitActive("relay"));
       home.addObserver(
           new NodeObserver() {

@@ -83,11 +83,10 @@ class PeersTest {
         () ->
             cluster.nodes().stream()
                 .map(cluster::node)
-                .<Object>map(
-                    node ->
-                        List.of(
-                            node.locate("ledger").orElseThrow(),
-                            node.ownerOf("ledger", "acme").orElseThrow()))
+                .<Object>map(node ->
+                    List.of(
+                        node.locate("ledger").orElseThrow(),
+                        node.ownerOf("ledger", "acme").orElseThrow()))
                 .toList();
     List<Object> before = answers.get();
 

@@ -158,18 +158,17 @@ class PromotionScoresTest {
   void theServiceBesideThePrimaryStartsOnlyBesideTheNextPrimary() {
     List<String> writers = new CopyOnWriteArrayList<>();
     String first =
-        start(
-            node ->
-                List.of(
-                    replica("db", node),
-                    Resource.whileOpen(
-                            "writer",
-                            activation -> {
-                              writers.add(node);
-                              return () -> {};
-                            })
-                        .colocate("db", Score.INFINITY, Role.STARTED, Role.PROMOTED)
-                        .afterPromotion("db")));
+        start(node ->
+            List.of(
+                replica("db", node),
+                Resource.whileOpen(
+                        "writer",
+                        activation -> {
+                          writers.add(node);
+                          return () -> {};
+                        })
+                    .colocate("db", Score.INFINITY, Role.STARTED, Role.PROMOTED)
+                    .afterPromotion("db")));
     writers.clear();
 
     restartWithScore(first, -1);
@@ -180,10 +179,8 @@ class PromotionScoresTest {
   @Test
   void noMemberOfAGroupIsPromotedBesideAnEmptyMember() {
     String first =
-        start(
-            node ->
-                List.of(
-                    replica("proxy", node).group("all", 0), replica("db", node).group("all", 1)));
+        start(node ->
+            List.of(replica("proxy", node).group("all", 0), replica("db", node).group("all", 1)));
     scores.put("db@" + first, -1);
 
     cluster.failMonitor("proxy", first);
@@ -196,10 +193,8 @@ class PromotionScoresTest {
   @Test
   void anOrderedPromotionDoesNotBeginOnceTheScoreIsBelowZero() {
     String first =
-        start(
-            node ->
-                List.of(
-                    replica("proxy", node).group("all", 0), replica("db", node).group("all", 1)));
+        start(node ->
+            List.of(replica("proxy", node).group("all", 0), replica("db", node).group("all", 1)));
     onPromotion =
         () -> {
           onPromotion = () -> {};

@@ -34,12 +34,11 @@ class ProxyTurnTest {
           done.set(true);
         };
 
-    threads.execute(
-        () -> {
-          Thread proxy = new ProxyThread(method, "-advice");
-          proxy.start();
-          Uninterruptibles.joinUninterruptibly(proxy, ofSeconds(30));
-        });
+    threads.execute(() -> {
+      Thread proxy = new ProxyThread(method, "-advice");
+      proxy.start();
+      Uninterruptibles.joinUninterruptibly(proxy, ofSeconds(30));
+    });
 
     assertThat(done).isTrue();
   }
@@ -48,19 +47,17 @@ class ProxyTurnTest {
   void aTaskThatReturnsWhileItsProxyIsPausedIsCountedOutOnce() throws Exception {
     CompletableFuture<Thread> task = new CompletableFuture<>();
     FutureTask<Boolean> pause =
-        new FutureTask<>(
-            () -> {
-              threads.park(new CompletableFuture<>());
-              return true;
-            });
-    CompletableFuture<Thread> proxy = new CompletableFuture<>();
-    threads.execute(
-        () -> {
-          task.complete(Thread.currentThread());
-          proxy.complete(new ProxyThread(pause, "-advice"));
-          proxy.join().start();
-          assertThatThrownBy(pause::get).isInstanceOf(InterruptedException.class);
+        new FutureTask<>(() -> {
+          threads.park(new CompletableFuture<>());
+          return true;
         });
+    CompletableFuture<Thread> proxy = new CompletableFuture<>();
+    threads.execute(() -> {
+      task.complete(Thread.currentThread());
+      proxy.complete(new ProxyThread(pause, "-advice"));
+      proxy.join().start();
+      assertThatThrownBy(pause::get).isInstanceOf(InterruptedException.class);
+    });
     task.join().interrupt();
     threads.awaitInterrupted();
     proxy.join().interrupt();
@@ -69,11 +66,10 @@ class ProxyTurnTest {
     // Until the next interrupt, the count of hanging tasks would hide a wrong count.
     threads.interrupted();
     AtomicBoolean done = new AtomicBoolean();
-    threads.execute(
-        () -> {
-          var _ = Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1), ofMillis(200));
-          done.set(true);
-        });
+    threads.execute(() -> {
+      var _ = Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1), ofMillis(200));
+      done.set(true);
+    });
 
     assertThat(done).as("the test has waited for the next task").isTrue();
   }

@@ -114,10 +114,9 @@ class RebootTest {
   }
 
   private void start(FencingDevice device) {
-    cluster.start(
-        node ->
-            node.resource(Resource.whileOpen("ledger", activation -> () -> {}).build())
-                .fencingDevice(FencingDeviceDefinition.builder("power").build(), device));
+    cluster.start(node ->
+        node.resource(Resource.whileOpen("ledger", activation -> () -> {}).build())
+            .fencingDevice(FencingDeviceDefinition.builder("power").build(), device));
     cluster.awaitActive("ledger");
     cluster.node("node1").addListener(events::add);
   }

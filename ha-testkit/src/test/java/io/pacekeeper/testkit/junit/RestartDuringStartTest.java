@@ -14,17 +14,16 @@ class RestartDuringStartTest {
   void aRestartWaitsForTheReportOfAStart() {
     List<Long> starts = new CopyOnWriteArrayList<>();
     try (TestCluster cluster = TestCluster.inMemory(1)) {
-      cluster.start(
-          node ->
-              node.resource(
-                  Resource.whileOpen(
-                          "ledger",
-                          activation -> {
-                            starts.add(activation.fencingToken());
-                            activation.timer().pause(Duration.ofSeconds(10));
-                            return () -> {};
-                          })
-                      .build()));
+      cluster.start(node ->
+          node.resource(
+              Resource.whileOpen(
+                      "ledger",
+                      activation -> {
+                        starts.add(activation.fencingToken());
+                        activation.timer().pause(Duration.ofSeconds(10));
+                        return () -> {};
+                      })
+                  .build()));
       cluster.await(() -> starts.size() == 1);
       cluster.advance(Duration.ofSeconds(3));
 

@@ -61,11 +61,10 @@ class RoomOfJobsTest {
   /** The ledger loses its node, and needs room on a full one. */
   private static void failOver(TestCluster cluster, String job, int priorityOfMail) {
     Resource ledger = service("ledger", 10);
-    cluster.start(
-        node ->
-            limited(node, 2)
-                .resource(service("mail", priorityOfMail))
-                .resource(job(job).resource(it -> it.utilization("memory", 1)).build()));
+    cluster.start(node ->
+        limited(node, 2)
+            .resource(service("mail", priorityOfMail))
+            .resource(job(job).resource(it -> it.utilization("memory", 1)).build()));
     cluster.awaitActive(job);
     cluster.addNode(node -> limited(node, 1).resource(ledger));
     cluster.awaitActive("ledger");

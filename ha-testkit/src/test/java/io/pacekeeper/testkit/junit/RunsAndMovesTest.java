@@ -168,12 +168,11 @@ class RunsAndMovesTest {
   @ParameterizedTest
   @ValueSource(strings = {"node1", "node2"})
   void aLeaveWaitsForTheRunOnAnyNodeAndThenKeepsTheOrderOfStops(String jobOn) {
-    start(
-        node ->
-            node.resource(on("node1", service("ledger")).build())
-                .resource(on("node3", slow("api")).after("ledger").build())
-                .resource(on("node1", slow("archive")).after("report").build())
-                .resource(longReport(job -> on(jobOn, job).after("ledger"))));
+    start(node ->
+        node.resource(on("node1", service("ledger")).build())
+            .resource(on("node3", slow("api")).after("ledger").build())
+            .resource(on("node1", slow("archive")).after("report").build())
+            .resource(longReport(job -> on(jobOn, job).after("ledger"))));
     HaNode node = cluster.node("node1");
 
     var _ = open.get("ledger").timer().schedule(Duration.ZERO, () -> leave(node));
@@ -186,11 +185,10 @@ class RunsAndMovesTest {
 
   @Test
   void theOrderOfStopsHoldsAcrossAJobThatHasStoppedFirst() {
-    start(
-        node ->
-            node.resource(on("node1", service("ledger")).build())
-                .resource(longReport(job -> on("node1", job).after("ledger")))
-                .resource(on("node1", slow("archive")).after("report").build()));
+    start(node ->
+        node.resource(on("node1", service("ledger")).build())
+            .resource(longReport(job -> on("node1", job).after("ledger")))
+            .resource(on("node1", slow("archive")).after("report").build()));
 
     cluster.admin().standby("node1").apply();
     cluster.advance(ofMinutes(4));
@@ -208,11 +206,10 @@ class RunsAndMovesTest {
                 })
             .after("ledger")
             .build();
-    start(
-        node ->
-            node.resource(on("node1", service("ledger")).build())
-                .resource(broken)
-                .resource(longReport(job -> on("node2", job).after("ledger"))));
+    start(node ->
+        node.resource(on("node1", service("ledger")).build())
+            .resource(broken)
+            .resource(longReport(job -> on("node2", job).after("ledger"))));
 
     cluster.admin().standby("node1").apply();
     cluster.advance(ofMinutes(2));
@@ -248,14 +245,12 @@ class RunsAndMovesTest {
 
   @Test
   void aRecoveryIsNotRefusedLikeAnUnreadStopForAnIdleJob() {
-    start(
-        node ->
-            node.resource(on("node1", service("ledger")).build())
-                .resource(
-                    report()
-                        .resource(
-                            job -> job.prefers("node2", 50).prefers("node3", 100).after("ledger"))
-                        .build()));
+    start(node ->
+        node.resource(on("node1", service("ledger")).build())
+            .resource(
+                report()
+                    .resource(job -> job.prefers("node2", 50).prefers("node3", 100).after("ledger"))
+                    .build()));
     cluster.advance(RUN);
     cluster.admin().standby("node3").apply();
     cluster.advance(ofSeconds(5));
@@ -279,11 +274,10 @@ class RunsAndMovesTest {
 
   @Test
   void aServiceBehindTheJobIsRecoveredBesideTheRunToo() {
-    start(
-        node ->
-            node.resource(service("ledger").group("books", 1).build())
-                .resource(longReport(job -> job.group("books", 2)))
-                .resource(service("archive").group("books", 3).build()));
+    start(node ->
+        node.resource(service("ledger").group("books", 1).build())
+            .resource(longReport(job -> job.group("books", 2)))
+            .resource(service("archive").group("books", 3).build()));
 
     open.get("ledger").failed("a fault");
     cluster.advance(ofMinutes(1));
@@ -297,10 +291,9 @@ class RunsAndMovesTest {
 
   @Test
   void aLostServiceStartsWhileTheJobBeforeItIsMoving() {
-    start(
-        node ->
-            node.resource(on("node1", service("archive")).after("report").build())
-                .resource(longReport(job -> on("node2", job))));
+    start(node ->
+        node.resource(on("node1", service("archive")).after("report").build())
+            .resource(longReport(job -> on("node2", job))));
     cluster.admin().standby("node2").apply();
     cluster.advance(ofSeconds(5));
 
@@ -322,11 +315,10 @@ class RunsAndMovesTest {
   void aNewMemberOfTheGroupIsNoReasonToTakeTheServicesFromTheRun(int position) {
     start(this::books);
 
-    cluster.addNode(
-        node ->
-            books(
-                node.application("default", 2)
-                    .resource(service("added").group("books", position).build())));
+    cluster.addNode(node ->
+        books(
+            node.application("default", 2)
+                .resource(service("added").group("books", position).build())));
     cluster.advance(ofMinutes(1));
     assertThat(stops).isEmpty();
 
@@ -368,11 +360,10 @@ class RunsAndMovesTest {
   @ParameterizedTest
   @ValueSource(strings = {"ledger", "api", "report"})
   void aRequestedMoveOfAnyMemberOfItsGroupEndsTheRun(String member) {
-    start(
-        node ->
-            node.resource(on("node1", service("ledger")).group("books", 1).build())
-                .resource(service("api").group("books", 2).build())
-                .resource(report().resource(job -> job.group("books", 3)).build()));
+    start(node ->
+        node.resource(on("node1", service("ledger")).group("books", 1).build())
+            .resource(service("api").group("books", 2).build())
+            .resource(report().resource(job -> job.group("books", 3)).build()));
 
     cluster.admin().move(member, "node3").apply();
     cluster.advance(ofSeconds(90));
@@ -388,12 +379,11 @@ class RunsAndMovesTest {
             .stopTimeout(ofMinutes(30))
             .resource(job -> job.after("archive"))
             .build();
-    start(
-        node ->
-            node.resource(service("ledger").build())
-                .resource(longReport(job -> job.after("ledger")))
-                .resource(service("archive").after("report").build())
-                .resource(audit));
+    start(node ->
+        node.resource(service("ledger").build())
+            .resource(longReport(job -> job.after("ledger")))
+            .resource(service("archive").after("report").build())
+            .resource(audit));
 
     open.get("ledger").failed("a fault");
     cluster.advance(ofMinutes(5));
@@ -404,12 +394,11 @@ class RunsAndMovesTest {
 
   @Test
   void aFailureBehindAStopThatWaitsForTheRunEndsThatWait() {
-    start(
-        node ->
-            node.resource(on("node1", service("ledger")).build())
-                .resource(on("node2", service("api")).after("ledger").build())
-                .resource(on("node2", service("archive")).after("ledger").after("report").build())
-                .resource(longReport(job -> on("node1", job))));
+    start(node ->
+        node.resource(on("node1", service("ledger")).build())
+            .resource(on("node2", service("api")).after("ledger").build())
+            .resource(on("node2", service("archive")).after("ledger").after("report").build())
+            .resource(longReport(job -> on("node1", job))));
     cluster.admin().standby("node1").apply();
     cluster.advance(ofSeconds(10));
 

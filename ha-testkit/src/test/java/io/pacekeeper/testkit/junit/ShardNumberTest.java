@@ -155,10 +155,9 @@ class ShardNumberTest {
   @Test
   void checkpointsKeepTheNumberWhileTheServiceIsSingle() {
     start(saving(1, 6, 0));
-    cluster.rollOut(
-        node ->
-            node.application("shop", 2)
-                .resource(Resource.whileOpen("tenant", one -> () -> {}).build()));
+    cluster.rollOut(node ->
+        node.application("shop", 2)
+            .resource(Resource.whileOpen("tenant", one -> () -> {}).build()));
 
     cluster.rollOut(saving(3, 9, 0));
 

@@ -155,10 +155,9 @@ class ShardOwnersTest {
 
   @Test
   void aGroupOfShardsIsFoundByItsName(TestCluster cluster) {
-    cluster.start(
-        node ->
-            node.resource(service("cache").group("stack", 1).shards(4).build())
-                .resource(service("tenants").group("stack", 2).shards(4).build()));
+    cluster.start(node ->
+        node.resource(service("cache").group("stack", 1).shards(4).build())
+            .resource(service("tenants").group("stack", 2).shards(4).build()));
     cluster.advance(A_WHILE);
     HaNode asked = cluster.node("node2");
     assertTrueOwners(asked, "stack", 4);

@@ -34,11 +34,10 @@ class SlowStartsTest {
 
   @Test
   void aGroupWaitsForItsSlowMemberWhileOthersMove() {
-    grow(
-        node ->
-            node.resource(service("disk", 0).group("pair", 1).prefers("node2", 100).build())
-                .resource(service("master", 45).group("pair", 2).build())
-                .resource(service("mail", 0).prefers("node2", 100).build()));
+    grow(node ->
+        node.resource(service("disk", 0).group("pair", 1).prefers("node2", 100).build())
+            .resource(service("master", 45).group("pair", 2).build())
+            .resource(service("mail", 0).prefers("node2", 100).build()));
 
     assertThat(events).contains("stopped mail").doesNotContain("stopped disk");
 
@@ -67,11 +66,10 @@ class SlowStartsTest {
 
   @Test
   void theMoveOfANeighbourDoesNotInterruptTheStart() {
-    grow(
-        node ->
-            node.resource(service("db", 0).build())
-                .resource(service("web", 0).after("db").build())
-                .resource(service("master", 45).after("db").prefers("node2", 100).build()));
+    grow(node ->
+        node.resource(service("db", 0).build())
+            .resource(service("web", 0).after("db").build())
+            .resource(service("master", 45).after("db").prefers("node2", 100).build()));
 
     cluster.admin().move("web", "node2").apply();
     cluster.advance(ofSeconds(5));

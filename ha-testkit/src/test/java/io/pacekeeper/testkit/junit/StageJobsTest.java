@@ -63,19 +63,18 @@ class StageJobsTest {
   }
 
   private Mono<Boolean> work(JobRun run, int seconds, boolean cancellable) {
-    return Mono.create(
-        sink -> {
-          StageCluster.Copy work = nodes.open();
-          if (cancellable) {
-            sink.onCancel(work::close);
-          }
-          Runnable end =
-              () -> {
-                work.close();
-                sink.success(true);
-              };
-          var _ = run.activation().timer().schedule(ofSeconds(seconds), end);
-        });
+    return Mono.create(sink -> {
+      StageCluster.Copy work = nodes.open();
+      if (cancellable) {
+        sink.onCancel(work::close);
+      }
+      Runnable end =
+          () -> {
+            work.close();
+            sink.success(true);
+          };
+      var _ = run.activation().timer().schedule(ofSeconds(seconds), end);
+    });
   }
 
   /** Takes ten minutes, and never asks whether it should end. */
@@ -137,12 +136,11 @@ class StageJobsTest {
 
   @Test
   void aRunFailsWithTheExceptionOfItsStage() {
-    start(
-        run ->
-            inAPool(run, 5)
-                .then(Mono.error(new IOException("no route")))
-                .toFuture()
-                .thenApply(same -> same));
+    start(run ->
+        inAPool(run, 5)
+            .then(Mono.error(new IOException("no route")))
+            .toFuture()
+            .thenApply(same -> same));
 
     nodes.pass(10);
 
@@ -184,11 +182,10 @@ class StageJobsTest {
     Function<JobRun, CompletionStage<?>> checking =
         run ->
             Flux.range(0, 60)
-                .concatMap(
-                    item -> {
-                      run.throwIfAskedToEnd();
-                      return inAPool(run, 4);
-                    })
+                .concatMap(item -> {
+                  run.throwIfAskedToEnd();
+                  return inAPool(run, 4);
+                })
                 .then()
                 .toFuture();
 
@@ -232,10 +229,8 @@ class StageJobsTest {
           nodes.attempt();
           Waits.afterTheInterrupt(run.activation().timer(), ofMinutes(1), Waits::forAFuture);
         };
-    nodes.start(
-        node ->
-            node.resource(
-                Job.fixedRate("export", ofMinutes(10), body).timeout(ofSeconds(5)).build()));
+    nodes.start(node ->
+        node.resource(Job.fixedRate("export", ofMinutes(10), body).timeout(ofSeconds(5)).build()));
 
     nodes.pass(10);
 

@@ -78,8 +78,7 @@ class StageStartsTest {
       } else if (databaseIsUp) {
         connect(stage);
       } else {
-        var _ =
-            activation.timer().schedule(ofSeconds(3), () -> retry(activation, stage, closed));
+        var _ = activation.timer().schedule(ofSeconds(3), () -> retry(activation, stage, closed));
       }
     }
 
@@ -243,14 +242,13 @@ class StageStartsTest {
 
   @Test
   void aStartFailsWithTheExceptionOfItsStage() {
-    start(
-        () ->
-            new Slow(15) {
-              @Override
-              public CompletionStage<?> start(Activation activation) {
-                return super.start(activation).thenApply(same -> same);
-              }
-            });
+    start(() ->
+        new Slow(15) {
+          @Override
+          public CompletionStage<?> start(Activation activation) {
+            return super.start(activation).thenApply(same -> same);
+          }
+        });
 
     stages.get(0).completeExceptionally(new IllegalStateException("no route"));
     nodes.pass(1);
@@ -341,15 +339,14 @@ class StageStartsTest {
 
   @Test
   void aShortStopTimeoutLeavesHalfOfItsTimeToTheEarlyStop() {
-    start(
-        () ->
-            new Retrying() {
-              @Override
-              @Stop(timeout = "8s")
-              public void stop(Activation activation) throws Exception {
-                super.stop(activation);
-              }
-            });
+    start(() ->
+        new Retrying() {
+          @Override
+          @Stop(timeout = "8s")
+          public void stop(Activation activation) throws Exception {
+            super.stop(activation);
+          }
+        });
 
     databaseIsDownForFiveMinutes();
 
@@ -359,17 +356,16 @@ class StageStartsTest {
 
   @Test
   void retriesThatCheckTheActivationEndAtTheInterrupt() {
-    start(
-        () ->
-            new Deaf() {
-              @Override
-              public CompletionStage<?> start(Activation activation) {
-                nodes.attempt();
-                CompletableFuture<Boolean> stage = begin(activation);
-                retry(activation, stage, () -> !activation.isValid());
-                return stage;
-              }
-            });
+    start(() ->
+        new Deaf() {
+          @Override
+          public CompletionStage<?> start(Activation activation) {
+            nodes.attempt();
+            CompletableFuture<Boolean> stage = begin(activation);
+            retry(activation, stage, () -> !activation.isValid());
+            return stage;
+          }
+        });
 
     databaseIsDownForFiveMinutes();
 
@@ -379,20 +375,19 @@ class StageStartsTest {
 
   @Test
   void aMethodThatSwallowsItsInterruptGetsTheEarlyStopAllTheSame() {
-    start(
-        () ->
-            new Retrying() {
-              @Override
-              public CompletionStage<?> start(Activation activation) {
-                CompletionStage<?> stage = super.start(activation);
-                try {
-                  activation.timer().pause(ofSeconds(databaseIsUp ? 0 : 60));
-                } catch (InterruptedException e) {
-                  // The fault under test.
-                }
-                return stage;
-              }
-            });
+    start(() ->
+        new Retrying() {
+          @Override
+          public CompletionStage<?> start(Activation activation) {
+            CompletionStage<?> stage = super.start(activation);
+            try {
+              activation.timer().pause(ofSeconds(databaseIsUp ? 0 : 60));
+            } catch (InterruptedException e) {
+              // The fault under test.
+            }
+            return stage;
+          }
+        });
 
     databaseIsDownForFiveMinutes();
 
@@ -430,15 +425,14 @@ class StageStartsTest {
 
   @Test
   void withBlockSuchRetriesLeaveTheServiceBlocked() {
-    start(
-        () ->
-            new Deaf() {
-              @Override
-              @Stop(onFail = OnFail.BLOCK)
-              public void stop(Activation activation) {
-                super.stop(activation);
-              }
-            });
+    start(() ->
+        new Deaf() {
+          @Override
+          @Stop(onFail = OnFail.BLOCK)
+          public void stop(Activation activation) {
+            super.stop(activation);
+          }
+        });
 
     databaseIsDownForFiveMinutes();
 
@@ -475,15 +469,14 @@ class StageStartsTest {
   @Test
   void theTimeoutOfTheStartDoesNotInterruptItsEarlyStop() {
     String first =
-        start(
-            () ->
-                new Retrying() {
-                  @Override
-                  public void stop(Activation activation) throws Exception {
-                    activation.timer().pause(ofSeconds(2));
-                    super.stop(activation);
-                  }
-                });
+        start(() ->
+            new Retrying() {
+              @Override
+              public void stop(Activation activation) throws Exception {
+                activation.timer().pause(ofSeconds(2));
+                super.stop(activation);
+              }
+            });
     nodes.pass(9);
 
     nodes.standby(first); // The early stop begins 1 s before the timeout.
@@ -494,17 +487,16 @@ class StageStartsTest {
 
   @Test
   void aFailureOfTheEarlyStopEndsNoWait() {
-    start(
-        () ->
-            new Slow(35) {
-              @Override
-              public void stop() {
-                if (connection == null) {
-                  throw new IllegalStateException("not connected yet");
-                }
-                super.stop();
-              }
-            });
+    start(() ->
+        new Slow(35) {
+          @Override
+          public void stop() {
+            if (connection == null) {
+              throw new IllegalStateException("not connected yet");
+            }
+            super.stop();
+          }
+        });
 
     nodes.pass(120);
 
@@ -536,15 +528,14 @@ class StageStartsTest {
 
   @Test
   void inAnOutageBothCallsOfASlowStopMustFitIntoTheStopBudget() {
-    start(
-        () ->
-            new Retrying() {
-              @Override
-              public void stop(Activation activation) throws Exception {
-                super.stop(activation);
-                activation.timer().pause(ofSeconds(3));
-              }
-            });
+    start(() ->
+        new Retrying() {
+          @Override
+          public void stop(Activation activation) throws Exception {
+            super.stop(activation);
+            activation.timer().pause(ofSeconds(3));
+          }
+        });
     nodes.pass(2);
 
     nodes.outage(190);
@@ -556,18 +547,17 @@ class StageStartsTest {
 
   @Test
   void aStopThatDoesNothingAtItsSecondCallRunsTwiceAndTheLogSaysWhy() {
-    start(
-        () ->
-            new Slow(35) {
-              private final AtomicBoolean stopped = new AtomicBoolean();
+    start(() ->
+        new Slow(35) {
+          private final AtomicBoolean stopped = new AtomicBoolean();
 
-              @Override
-              public void stop() {
-                if (!stopped.getAndSet(true)) {
-                  super.stop();
-                }
-              }
-            });
+          @Override
+          public void stop() {
+            if (!stopped.getAndSet(true)) {
+              super.stop();
+            }
+          }
+        });
 
     nodes.pass(120);
 

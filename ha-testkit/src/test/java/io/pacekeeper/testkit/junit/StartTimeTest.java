@@ -53,9 +53,8 @@ class StartTimeTest {
   })
   void aMonthlyJobIsDueMinutesAfterTheStartEvenAfterACrash(Instant start, Instant due) {
     try (TestCluster cluster = TestCluster.inMemory(2, start)) {
-      cluster.start(
-          node ->
-              node.resource(Job.cron("billing", "0 0 0 1 * *", ZoneOffset.UTC, run -> {}).build()));
+      cluster.start(node ->
+          node.resource(Job.cron("billing", "0 0 0 1 * *", ZoneOffset.UTC, run -> {}).build()));
       cluster.crash(cluster.awaitActive("billing"));
 
       assertThat(cluster.advanceToNextRun("billing").dueTime()).isEqualTo(due);

@@ -144,12 +144,11 @@ class SwitchoverTest {
   @Test
   void scoresThatFollowTheRolesAtTheNextMonitorNeedNoConstraint() {
     scoresFollowRoles = true;
-    start(
-        node ->
-            List.of(
-                database(node, "db")
-                    .monitor(Duration.ofSeconds(4), LONG)
-                    .monitor(Duration.ofSeconds(3), LONG, OnFail.RESTART, Role.PROMOTED)));
+    start(node ->
+        List.of(
+            database(node, "db")
+                .monitor(Duration.ofSeconds(4), LONG)
+                .monitor(Duration.ofSeconds(3), LONG, OnFail.RESTART, Role.PROMOTED)));
 
     admin.switchover("db", "node2").apply();
 
@@ -178,11 +177,9 @@ class SwitchoverTest {
 
   @Test
   void endlessStickinessDoesNotHoldTheRole() {
-    start(
-        node ->
-            List.of(
-                database(node, "db").stickiness(Score.INFINITY),
-                address().stickiness(Score.INFINITY)));
+    start(node ->
+        List.of(
+            database(node, "db").stickiness(Score.INFINITY), address().stickiness(Score.INFINITY)));
 
     admin.switchover("db", "node2").apply();
 
@@ -268,10 +265,8 @@ class SwitchoverTest {
 
   @Test
   void aGroupSwitchesOverInItsOrder() {
-    start(
-        node ->
-            List.of(
-                database(node, "disk").group("store", 1), database(node, "db").group("store", 2)));
+    start(node ->
+        List.of(database(node, "disk").group("store", 1), database(node, "db").group("store", 2)));
 
     admin.switchover("db", "node2").apply();
 
@@ -283,11 +278,10 @@ class SwitchoverTest {
 
   @Test
   void ofTwoPromotedInstancesOneGivesWay() {
-    start(
-        node ->
-            List.of(
-                Resource.of("db", () -> new Database(node))
-                    .promotable(clone -> clone.globallyUnique(true).promotedMax(2))));
+    start(node ->
+        List.of(
+            Resource.of("db", () -> new Database(node))
+                .promotable(clone -> clone.globallyUnique(true).promotedMax(2))));
     String third = promoted().contains("node2") ? "node3" : "node2";
     assertThatThrownBy(admin.switchover("db")::apply).hasMessageContaining("name a node");
 
@@ -335,11 +329,9 @@ class SwitchoverTest {
         call ->
             instances.forEach(
                 (node, own) -> own.promotionScore(10 - Integer.parseInt(node.substring(4))));
-    start(
-        node ->
-            List.of(
-                Resource.of("db", () -> new Database(node))
-                    .promotable(clone -> clone.promotedMax(2))));
+    start(node ->
+        List.of(
+            Resource.of("db", () -> new Database(node)).promotable(clone -> clone.promotedMax(2))));
     instances.get("node1").failed("no disk");
     cluster.advance(LONG);
     assertThat(promoted()).containsExactly("node1", "node2");
@@ -351,12 +343,9 @@ class SwitchoverTest {
 
   @Test
   void aRefusalSaysWhatIsInTheWay() {
-    start(
-        node ->
-            List.of(
-                database(node, "db")
-                    .avoids("node3")
-                    .prefers("node2", -Score.INFINITY, Role.PROMOTED)));
+    start(node ->
+        List.of(
+            database(node, "db").avoids("node3").prefers("node2", -Score.INFINITY, Role.PROMOTED)));
 
     assertThatThrownBy(admin.switchover("db", "node3")::apply).hasMessageContaining("no instance");
     assertThatThrownBy(admin.switchover("db", "node2")::apply)

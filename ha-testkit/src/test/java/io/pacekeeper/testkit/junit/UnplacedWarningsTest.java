@@ -265,17 +265,14 @@ class UnplacedWarningsTest {
   }
 
   private void start(List<Resource.Builder> services) {
-    cluster.start(
-        node -> {
-          services.forEach(service -> node.resource(service.build()));
-          node.listener(
-              event -> {
-                if (event instanceof ClusterEvent.Warned warned
-                    && warned.kind() == Warning.Kind.RESOURCE) {
-                  warnings.add(warned.warning());
-                }
-              });
-        });
+    cluster.start(node -> {
+      services.forEach(service -> node.resource(service.build()));
+      node.listener(event -> {
+        if (event instanceof ClusterEvent.Warned warned && warned.kind() == Warning.Kind.RESOURCE) {
+          warnings.add(warned.warning());
+        }
+      });
+    });
     cluster.advance(LONG);
   }
 }

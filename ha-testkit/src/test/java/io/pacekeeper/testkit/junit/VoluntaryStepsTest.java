@@ -118,21 +118,20 @@ class VoluntaryStepsTest {
 
   @Test
   void aPriorityDisplacesNothingWhileANodeIsEmpty() {
-    start(
-        node ->
-            limited(node, 100)
-                .resource(
-                    service("ledger")
-                        .utilization(MEMORY, 40)
-                        .priority(10)
-                        .prefers("node1", 100)
-                        .build())
-                .resource(
-                    service("invoices")
-                        .utilization(MEMORY, 40)
-                        .colocate("ledger", Score.INFINITY)
-                        .build())
-                .resource(service("mail").utilization(MEMORY, 40).prefers("node2", 100).build()));
+    start(node ->
+        limited(node, 100)
+            .resource(
+                service("ledger")
+                    .utilization(MEMORY, 40)
+                    .priority(10)
+                    .prefers("node1", 100)
+                    .build())
+            .resource(
+                service("invoices")
+                    .utilization(MEMORY, 40)
+                    .colocate("ledger", Score.INFINITY)
+                    .build())
+            .resource(service("mail").utilization(MEMORY, 40).prefers("node2", 100).build()));
 
     cluster.admin().standby("node1").apply();
     cluster.advance(ofSeconds(10));
@@ -147,17 +146,16 @@ class VoluntaryStepsTest {
         Resource.whileOpen("ledger", own -> () -> own.timer().pause(ofSeconds(7)))
             .utilization(MEMORY, 5)
             .build();
-    start(
-        node ->
-            limited(node, 9)
-                .resource(ledger)
-                .resource(
-                    service("first")
-                        .utilization(MEMORY, 3)
-                        .group("pair", 1)
-                        .colocate("ledger", 100)
-                        .build())
-                .resource(service("second").utilization(MEMORY, 3).group("pair", 2).build()));
+    start(node ->
+        limited(node, 9)
+            .resource(ledger)
+            .resource(
+                service("first")
+                    .utilization(MEMORY, 3)
+                    .group("pair", 1)
+                    .colocate("ledger", 100)
+                    .build())
+            .resource(service("second").utilization(MEMORY, 3).group("pair", 2).build()));
     String node = cluster.awaitActive("ledger");
 
     cluster.node(node).close();

@@ -20,42 +20,38 @@ class WholeReleasesTest {
   }
 
   enum Change {
-    MEMBER_REPLACED(
-        (node, release) ->
-            node.resource(idle(release == 1 ? "pool" : "pool2").group("g", 1).build())
-                .resource(idle("api").group("g", 2).build())),
+    MEMBER_REPLACED((node, release) ->
+        node.resource(idle(release == 1 ? "pool" : "pool2").group("g", 1).build())
+            .resource(idle("api").group("g", 2).build())),
     MEMBER_ADDED(WholeReleasesTest::addMember),
     MEMBER_ADDED_WITH_A_VERSION(
         (node, release) -> addMember(node.application("shop", release), release)),
-    PROPERTY_ADDED(
-        (node, release) -> {
-          if (release == 1) {
-            node.resource(idle("api").build());
-          } else {
-            node.clusterProperty("symmetric-cluster", "false")
-                .resource(idle("api").prefersWhere("defined #uname", 1).build());
-          }
-        }),
-    LOCATION_ADDED_WITH_A_VERSION(
-        (node, release) -> {
-          node.application("shop", release);
-          if (release == 1) {
-            node.resource(idle("api").build());
-          } else {
-            node.attribute("zone", "west")
-                .resource(idle("api").prefersWhere("zone ne west", -Score.INFINITY).build());
-          }
-        }),
-    APPLICATION_NAMED(
-        (node, release) -> {
-          if (release == 1) {
-            node.resource(idle("api").build());
-          } else {
-            node.application("billing", 2)
-                .resource(idle("pool").build())
-                .resource(idle("api").after("pool").build());
-          }
-        });
+    PROPERTY_ADDED((node, release) -> {
+      if (release == 1) {
+        node.resource(idle("api").build());
+      } else {
+        node.clusterProperty("symmetric-cluster", "false")
+            .resource(idle("api").prefersWhere("defined #uname", 1).build());
+      }
+    }),
+    LOCATION_ADDED_WITH_A_VERSION((node, release) -> {
+      node.application("shop", release);
+      if (release == 1) {
+        node.resource(idle("api").build());
+      } else {
+        node.attribute("zone", "west")
+            .resource(idle("api").prefersWhere("zone ne west", -Score.INFINITY).build());
+      }
+    }),
+    APPLICATION_NAMED((node, release) -> {
+      if (release == 1) {
+        node.resource(idle("api").build());
+      } else {
+        node.application("billing", 2)
+            .resource(idle("pool").build())
+            .resource(idle("api").after("pool").build());
+      }
+    });
 
     @SuppressWarnings("ImmutableEnumChecker") // It has no state.
     final ObjIntConsumer<NodeBuilder<?>> application;

@@ -39,12 +39,10 @@ record Row(Kind kind, Ailment ailment, boolean everywhere) {
   /** Returns each row in which the application lets the cluster know of the ailment. */
   static Stream<Row> all() {
     return Stream.of(Ailment.values())
-        .flatMap(
-            ailment ->
-                Stream.of(Kind.values())
-                    .flatMap(
-                        kind ->
-                            Stream.of(new Row(kind, ailment, false), new Row(kind, ailment, true))))
+        .flatMap(ailment ->
+            Stream.of(Kind.values())
+                .flatMap(
+                    kind -> Stream.of(new Row(kind, ailment, false), new Row(kind, ailment, true))))
         .filter(Row::canBeNoticed);
   }
 

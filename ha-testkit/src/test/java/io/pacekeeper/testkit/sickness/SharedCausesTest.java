@@ -76,12 +76,11 @@ class SharedCausesTest {
 
   @Test
   void aServiceThatIsRetriedAtOnceWaitsForItsOwnStopRatherThanMoveANeighbour() {
-    shop.start(
-        on ->
-            List.of(
-                on.single("ledger"),
-                on.follower("mailer", "ledger"),
-                on.follower("archive", "mailer")));
+    shop.start(on ->
+        List.of(
+            on.single("ledger"),
+            on.follower("mailer", "ledger"),
+            on.follower("archive", "mailer")));
 
     for (int second = 0; second < HOUR; second += 80) {
       shop.failOneCheck("mailer");
@@ -123,14 +122,13 @@ class SharedCausesTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aFollowerOfThePrimarysAddressNeverMovesThePrimary(boolean grouped) {
-    shop.start(
-        on ->
-            List.of(
-                on.dbBeside("address"),
-                grouped ? on.single("address").group("g", 1) : on.single("address"),
-                grouped
-                    ? on.single("mailer").group("g", 2)
-                    : on.single("mailer").colocate("address", Score.INFINITY)));
+    shop.start(on ->
+        List.of(
+            on.dbBeside("address"),
+            grouped ? on.single("address").group("g", 1) : on.single("address"),
+            grouped
+                ? on.single("mailer").group("g", 2)
+                : on.single("mailer").colocate("address", Score.INFINITY)));
 
     shop.everywhere("check mailer");
     shop.pass(HOUR + 600);

@@ -106,9 +106,8 @@ final class Shop implements AutoCloseable {
   Shop start(Function<Services, List<Resource.Builder>> services) {
     release = services;
     Iterator<String> names = cluster.nodes().iterator();
-    cluster.start(
-        node ->
-            services.apply(new Services(names.next())).forEach(one -> node.resource(one.build())));
+    cluster.start(node ->
+        services.apply(new Services(names.next())).forEach(one -> node.resource(one.build())));
     pass(90);
     resetCounts();
     return this;

@@ -50,14 +50,13 @@ final class SickCluster implements AutoCloseable {
       int nodes, OnFail ofMonitor, UnaryOperator<Resource.Builder> options, Resource... others) {
     cluster = TestCluster.inMemory(nodes);
     Iterator<String> names = cluster.nodes().iterator();
-    cluster.start(
-        builder -> {
-          String node = names.next();
-          Resource.Builder service = Resource.of(ID, () -> new Agent(node));
-          builder.resource(
-              options.apply(service.monitor(ofSeconds(5), ofSeconds(20), ofMonitor)).build());
-          Stream.of(others).forEach(builder::resource);
-        });
+    cluster.start(builder -> {
+      String node = names.next();
+      Resource.Builder service = Resource.of(ID, () -> new Agent(node));
+      builder.resource(
+          options.apply(service.monitor(ofSeconds(5), ofSeconds(20), ofMonitor)).build());
+      Stream.of(others).forEach(builder::resource);
+    });
     pass(90);
     calls.clear();
   }

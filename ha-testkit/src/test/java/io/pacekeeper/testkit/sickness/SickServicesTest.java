@@ -114,12 +114,11 @@ class SickServicesTest {
   private static long mostStartsInFiveMinutes(Trial trial) {
     List<Visit> starts = trial.patient.starts;
     return starts.stream()
-        .mapToLong(
-            first ->
-                starts.stream()
-                    .filter(next -> next.unit() == first.unit())
-                    .filter(next -> next.at() >= first.at() && next.at() < first.at() + 300)
-                    .count())
+        .mapToLong(first ->
+            starts.stream()
+                .filter(next -> next.unit() == first.unit())
+                .filter(next -> next.at() >= first.at() && next.at() < first.at() + 300)
+                .count())
         .max()
         .orElse(0);
   }
@@ -133,9 +132,8 @@ class SickServicesTest {
     if (row.kind() != Kind.JOB) {
       List<Health> whileDown =
           looks.stream()
-              .filter(
-                  look ->
-                      (row.kind() == Kind.CLONE ? look.shortestIdle() : look.longestIdle()) > 180)
+              .filter(look ->
+                  (row.kind() == Kind.CLONE ? look.shortestIdle() : look.longestIdle()) > 180)
               .map(Look::health)
               .toList();
       assertThat(2 * Collections.frequency(whileDown, Health.FAILED))

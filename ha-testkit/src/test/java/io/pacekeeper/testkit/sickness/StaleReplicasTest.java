@@ -182,11 +182,10 @@ class StaleReplicasTest {
   @Test
   void aColocationStillHolds() {
     shop.withEntries(1000, 900, 700)
-        .start(
-            on ->
-                List.of(
-                    on.single("backup").prefers("node2", Score.INFINITY),
-                    on.db().colocate("backup", -Score.INFINITY, Role.PROMOTED, Role.STARTED)));
+        .start(on ->
+            List.of(
+                on.single("backup").prefers("node2", Score.INFINITY),
+                on.db().colocate("backup", -Score.INFINITY, Role.PROMOTED, Role.STARTED)));
 
     shop.cluster.node("node1").close();
     shop.pass(5);

@@ -221,13 +221,12 @@ class TakeoversTest {
 
   @Test
   void ifConstraintsKeepTheRoleOnItsNodeTheStatusNamesOneAndTheAddressStays() {
-    start(
-        on ->
-            List.of(
-                on.single("address").prefers("node1", 1),
-                on.dbBeside("address")
-                    .prefers("node2", -Score.INFINITY, Role.PROMOTED)
-                    .prefers("node3", -Score.INFINITY, Role.PROMOTED)));
+    start(on ->
+        List.of(
+            on.single("address").prefers("node1", 1),
+            on.dbBeside("address")
+                .prefers("node2", -Score.INFINITY, Role.PROMOTED)
+                .prefers("node3", -Score.INFINITY, Role.PROMOTED)));
 
     shop.ailments.add("check address node1");
     shop.pass(180);

@@ -93,17 +93,16 @@ class BodyStopsTest extends StopFixture {
   @ParameterizedTest
   @EnumSource
   void aBodyThatWasToldOfTheEndFlushesItsFile(Loop how) {
-    stop(
-        activation -> {
-          try (Writer out = index()) {
-            out.write("entry");
-            try {
-              loop(how, activation);
-            } finally {
-              work(Duration.ofMillis(100));
-            }
-          }
-        });
+    stop(activation -> {
+      try (Writer out = index()) {
+        out.write("entry");
+        try {
+          loop(how, activation);
+        } finally {
+          work(Duration.ofMillis(100));
+        }
+      }
+    });
 
     assertThat(folder.resolve("index")).hasContent("entry");
     assertThat(warnings).isEmpty();
@@ -112,15 +111,14 @@ class BodyStopsTest extends StopFixture {
   @Test
   @Tag("slow")
   void aBodyWhoseLastTurnOutlastsTheTimeForItsCleanUpStillFlushesItsFile() {
-    stop(
-        activation -> {
-          try (Writer out = index()) {
-            workUntilInterrupted();
-            work(Duration.ofMillis(2_700));
-            out.write("entry " + activation.isValid());
-            work(Duration.ofMillis(100));
-          }
-        });
+    stop(activation -> {
+      try (Writer out = index()) {
+        workUntilInterrupted();
+        work(Duration.ofMillis(2_700));
+        out.write("entry " + activation.isValid());
+        work(Duration.ofMillis(100));
+      }
+    });
 
     assertThat(folder.resolve("index")).hasContent("entry false");
   }
@@ -134,12 +132,11 @@ class BodyStopsTest extends StopFixture {
   @Test
   void anotherThreadThatAsksTheActivationDoesNotTakeTheInterruptFromTheBody() {
     Duration took =
-        stop(
-            activation -> {
-              var watching = new Thread(() -> loop(Loop.ASKS_ALL_THE_TIME, activation));
-              watching.start();
-              never.await();
-            });
+        stop(activation -> {
+          var watching = new Thread(() -> loop(Loop.ASKS_ALL_THE_TIME, activation));
+          watching.start();
+          never.await();
+        });
 
     assertThat(took).isLessThan(Duration.ofSeconds(2));
   }
@@ -215,13 +212,12 @@ class BodyStopsTest extends StopFixture {
 
   @Test
   void theLogWarnsOfWritesThatTheInterruptHasCost() {
-    stop(
-        activation -> {
-          try (Writer out = index()) {
-            out.write("entry");
-            workUntilInterrupted();
-          }
-        });
+    stop(activation -> {
+      try (Writer out = index()) {
+        out.write("entry");
+        workUntilInterrupted();
+      }
+    });
 
     assertThat(warnings)
         .singleElement()
@@ -235,12 +231,11 @@ class BodyStopsTest extends StopFixture {
         () -> {
           throw new IOException("the disk is full");
         };
-    stop(
-        activation -> {
-          try (full) {
-            never.await();
-          }
-        });
+    stop(activation -> {
+      try (full) {
+        never.await();
+      }
+    });
 
     assertThat(warnings).singleElement().asString().contains("the disk is full");
   }

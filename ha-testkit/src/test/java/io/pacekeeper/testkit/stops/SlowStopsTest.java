@@ -30,11 +30,10 @@ class SlowStopsTest extends StopFixture {
 
     assertThat(warnings)
         .hasSize(2)
-        .allSatisfy(
-            warning ->
-                assertThat(warning)
-                    .contains("the stop took 6000 ms", "halted after 5000 ms")
-                    .endsWith("the lease 25s or longer"));
+        .allSatisfy(warning ->
+            assertThat(warning)
+                .contains("the stop took 6000 ms", "halted after 5000 ms")
+                .endsWith("the lease 25s or longer"));
     assertThat(cluster.node(node).status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
   }
 

@@ -137,8 +137,7 @@ class TimerTasksTest extends StopFixture {
                 activation ->
                     () -> {
                       ServiceTimer timer = activation.timer();
-                      var _ =
-                          timer.schedule(Duration.ofSeconds(1), () -> flushed.complete(true));
+                      var _ = timer.schedule(Duration.ofSeconds(1), () -> flushed.complete(true));
                       timer.await(flushed, Duration.ofSeconds(2));
                       left.add(timer.schedule(Duration.ofSeconds(1), () -> {}));
                     }));
@@ -199,9 +198,8 @@ class TimerTasksTest extends StopFixture {
                 })
             .cloned(clone -> {})
             .build();
-    cluster.start(
-        node ->
-            node.resource(other).resource(Resource.whileOpen(id, activation -> () -> {}).build()));
+    cluster.start(node ->
+        node.resource(other).resource(Resource.whileOpen(id, activation -> () -> {}).build()));
     String node = cluster.awaitActive(id);
 
     cluster.node(node).release(id);

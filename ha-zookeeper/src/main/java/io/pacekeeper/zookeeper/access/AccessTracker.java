@@ -169,10 +169,8 @@ public final class AccessTracker {
   /** Returns whether an access list lets everybody write. */
   public static boolean isOpen(List<ACL> root) {
     return root.stream()
-        .anyMatch(
-            entry ->
-                entry.getId().equals(Ids.ANYONE_ID_UNSAFE)
-                    && (entry.getPerms() & Perms.WRITE) != 0);
+        .anyMatch(entry ->
+            entry.getId().equals(Ids.ANYONE_ID_UNSAFE) && (entry.getPerms() & Perms.WRITE) != 0);
   }
 
   /** Derives the roles from the root's access list: identities with all permissions are nodes. */

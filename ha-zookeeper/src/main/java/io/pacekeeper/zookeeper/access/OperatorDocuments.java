@@ -54,15 +54,14 @@ public final class OperatorDocuments {
       return;
     }
     of(node)
-        .forEach(
-            (key, document) ->
-                zooKeeper.create(
-                    paths.of(key),
-                    DocumentFormat.bytes(DocumentFormat.write(document)),
-                    access.of(key),
-                    CreateMode.PERSISTENT,
-                    (rc, path, ctx, name) -> {},
-                    null));
+        .forEach((key, document) ->
+            zooKeeper.create(
+                paths.of(key),
+                DocumentFormat.bytes(DocumentFormat.write(document)),
+                access.of(key),
+                CreateMode.PERSISTENT,
+                (rc, path, ctx, name) -> {},
+                null));
   }
 
   private static SortedMap<DocumentKey, Document> of(String node) {

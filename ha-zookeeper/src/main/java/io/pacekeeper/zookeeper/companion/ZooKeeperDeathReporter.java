@@ -150,7 +150,8 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     Backoff delays = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
     Supplier<String> cause =
         Suppliers.memoizeWithExpiration(
-            () -> ConnectionTrial.explain(options), CHECK_EVERY_NANOS, TimeUnit.NANOSECONDS)::get;
+                () -> ConnectionTrial.explain(options), CHECK_EVERY_NANOS, TimeUnit.NANOSECONDS)
+            ::get;
     boolean expected = true;
     while (!closed) {
       try {

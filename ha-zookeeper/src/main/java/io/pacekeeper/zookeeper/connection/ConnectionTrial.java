@@ -101,12 +101,11 @@ public final class ConnectionTrial {
       return (named ? Addresses.entry(first.getKey()) + ": " : "") + first.getValue();
     }
     StringJoiner text = new StringJoiner("; ");
-    outcomes.forEach(
-        (server, outcome) ->
-            text.add(
-                Addresses.describe(server)
-                    + ": "
-                    + (outcome.equals(NO_ANSWER) ? SILENT_ADDRESS : outcome)));
+    outcomes.forEach((server, outcome) ->
+        text.add(
+            Addresses.describe(server)
+                + ": "
+                + (outcome.equals(NO_ANSWER) ? SILENT_ADDRESS : outcome)));
     return text.toString();
   }
 

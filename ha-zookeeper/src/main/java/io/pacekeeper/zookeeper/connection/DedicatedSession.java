@@ -192,14 +192,13 @@ public final class DedicatedSession implements AutoCloseable {
   private static void end(@Nullable Handle former) {
     ZooKeeper zooKeeper = closable(former);
     if (zooKeeper != null) {
-      daemon(
-          () -> {
-            try {
-              zooKeeper.close();
-            } catch (InterruptedException e) {
-              Thread.currentThread().interrupt();
-            }
-          });
+      daemon(() -> {
+        try {
+          zooKeeper.close();
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+        }
+      });
     }
   }
 

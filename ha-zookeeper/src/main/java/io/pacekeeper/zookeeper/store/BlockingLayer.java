@@ -116,18 +116,17 @@ public final class BlockingLayer implements AutoCloseable {
   private List<String> askWhoAmI() {
     ZooKeeper zooKeeper = connected();
     CompletableFuture<List<String>> names =
-        CompletableFuture.supplyAsync(
-            () -> {
-              try {
-                List<ClientInfo> known = zooKeeper.whoAmI();
-                return Objects.requireNonNullElse(known, List.<ClientInfo>of()).stream()
-                    .map(info -> info.getAuthScheme() + ":" + info.getUser())
-                    .toList();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return List.<String>of();
-              }
-            });
+        CompletableFuture.supplyAsync(() -> {
+          try {
+            List<ClientInfo> known = zooKeeper.whoAmI();
+            return Objects.requireNonNullElse(known, List.<ClientInfo>of()).stream()
+                .map(info -> info.getAuthScheme() + ":" + info.getUser())
+                .toList();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return List.<String>of();
+          }
+        });
     return store.await(names);
   }
 

@@ -130,11 +130,10 @@ class ZooKeeperDeathReporterTest {
   private static void assertEvidence(LayerUser user) {
     assertThat(read(user, FENCING).as(FencingDocument.class).confirmations())
         .singleElement()
-        .satisfies(
-            one -> {
-              assertThat(one.incarnation()).isEqualTo("i1");
-              assertThat(one.means()).isEqualTo(Means.COMPANION);
-            });
+        .satisfies(one -> {
+          assertThat(one.incarnation()).isEqualTo("i1");
+          assertThat(one.means()).isEqualTo(Means.COMPANION);
+        });
   }
 
   @Test
@@ -299,18 +298,17 @@ class ZooKeeperDeathReporterTest {
         "i2",
         order,
         IntStream.range(0, starts)
-            .mapToObj(
-                i ->
-                    new OrderedAction(
-                        order.token(),
-                        Operation.START,
-                        "orders-shard-" + i,
-                        List.of(),
-                        "inactive",
-                        /* locks= */ false,
-                        /* migrates= */ false,
-                        /* state= */ null,
-                        /* whenIdle= */ false))
+            .mapToObj(i ->
+                new OrderedAction(
+                    order.token(),
+                    Operation.START,
+                    "orders-shard-" + i,
+                    List.of(),
+                    "inactive",
+                    /* locks= */ false,
+                    /* migrates= */ false,
+                    /* state= */ null,
+                    /* whenIdle= */ false))
             .toList(),
         new TreeSet<>(),
         false);

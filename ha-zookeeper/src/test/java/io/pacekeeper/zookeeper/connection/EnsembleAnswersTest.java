@@ -85,15 +85,14 @@ class EnsembleAnswersTest {
   private static Answer ask(Reply reply, Duration timeout) throws IOException {
     try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Thread answering =
-          new Thread(
-              () -> {
-                try (Socket client = server.accept()) {
-                  client.getInputStream().readNBytes(4);
-                  reply.write(client.getOutputStream());
-                } catch (IOException e) {
-                  // The client has had enough.
-                }
-              });
+          new Thread(() -> {
+            try (Socket client = server.accept()) {
+              client.getInputStream().readNBytes(4);
+              reply.write(client.getOutputStream());
+            } catch (IOException e) {
+              // The client has had enough.
+            }
+          });
       answering.setDaemon(true);
       answering.start();
       return EnsembleAnswers.send(

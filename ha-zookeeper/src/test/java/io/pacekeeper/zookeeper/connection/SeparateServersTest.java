@@ -109,12 +109,11 @@ class SeparateServersTest {
 
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(late.connectionProblem().orElse(""))
-                      .contains(
-                          "leads to a standalone server and to another server",
-                          "keep only the server that has the cluster"));
+          .untilAsserted(() ->
+              assertThat(late.connectionProblem().orElse(""))
+                  .contains(
+                      "leads to a standalone server and to another server",
+                      "keep only the server that has the cluster"));
       assertThatThrownBy(ZooKeeperClusterClient.builder(service.connectString())::clusters)
           .hasMessageContaining("form no ensemble");
       assertThat(ZooKeeperClusterClient.builder(second.connectString()).clusters()).isEmpty();

@@ -77,10 +77,9 @@ class ZooKeeperConnectionTest {
 
     awaitAnotherClient();
     assertThat(heard.told).containsExactly("disconnected", "abandoned");
-    soon(
-        () ->
-            Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(one -> one.getName().startsWith(client)));
+    soon(() ->
+        Thread.getAllStackTraces().keySet().stream()
+            .noneMatch(one -> one.getName().startsWith(client)));
   }
 
   @Test
@@ -103,11 +102,10 @@ class ZooKeeperConnectionTest {
 
     heard.clients.get(0).getTestable().injectSessionExpiration();
 
-    soon(
-        () ->
-            heard.told.contains(
-                "its ZooKeeper client has failed 60 times in a row: no client can be created: too"
-                    + " many open files"));
+    soon(() ->
+        heard.told.contains(
+            "its ZooKeeper client has failed 60 times in a row: no client can be created: too"
+                + " many open files"));
   }
 
   @Test

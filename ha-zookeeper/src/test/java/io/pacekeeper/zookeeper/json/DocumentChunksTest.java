@@ -42,10 +42,9 @@ class DocumentChunksTest {
     byte[] zeros = new byte[1 << 20];
     String name = DocumentChunks.name(zeros);
 
-    assertThatThrownBy(
-            () ->
-                DocumentChunks.join(
-                    Collections.nCopies(4000, name), Map.of(name, DocumentChunks.compress(zeros))))
+    assertThatThrownBy(() ->
+            DocumentChunks.join(
+                Collections.nCopies(4000, name), Map.of(name, DocumentChunks.compress(zeros))))
         .isInstanceOf(IllegalArgumentException.class);
   }
 }

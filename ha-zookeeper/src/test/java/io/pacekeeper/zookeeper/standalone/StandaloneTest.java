@@ -258,12 +258,11 @@ class StandaloneTest {
       write(client, 80);
       await()
           .atMost(WAIT)
-          .until(
-              () ->
-                  Stream.of(folder.resolve("version-2").toFile().listFiles())
-                          .mapToLong(File::length)
-                          .sum()
-                      < 25 << 20);
+          .until(() ->
+              Stream.of(folder.resolve("version-2").toFile().listFiles())
+                      .mapToLong(File::length)
+                      .sum()
+                  < 25 << 20);
     }
     try (FolderServer server = FolderServer.start(folder, 0, () -> {})) {
       assertThat(server.getZKDatabase().getNode("/large").stat.getVersion()).isEqualTo(80);

@@ -29,13 +29,12 @@ class MultiRequestTest {
             new Transaction.Check(DocumentKey.TERM, -1),
             new Transaction.Delete(DocumentKey.TERM, -1))) {
       assertThatIllegalArgumentException()
-          .isThrownBy(
-              () ->
-                  new MultiRequest(
-                      new ZnodePaths("/", "shop"),
-                      new LastReadings(),
-                      AccessTracker.Known.OPEN,
-                      Transaction.of(step)))
+          .isThrownBy(() ->
+              new MultiRequest(
+                  new ZnodePaths("/", "shop"),
+                  new LastReadings(),
+                  AccessTracker.Known.OPEN,
+                  Transaction.of(step)))
           .withMessage("dc/term has a negative version");
     }
   }

@@ -166,13 +166,10 @@ class ZooKeeperLayerTest {
       assertThat(user.awaitConnected()).isNotEqualTo(former);
       // A slow disk outlasts so short a session timeout, and the answer is then rightly uncertain.
       await()
-          .untilAsserted(
-              () -> {
-                user.commit(new Create(MEMBER, member(1)));
-                assertThat(user.readAll())
-                    .extracting(Stored::owner)
-                    .containsExactly(user.session());
-              });
+          .untilAsserted(() -> {
+            user.commit(new Create(MEMBER, member(1)));
+            assertThat(user.readAll()).extracting(Stored::owner).containsExactly(user.session());
+          });
     }
   }
 
@@ -181,13 +178,11 @@ class ZooKeeperLayerTest {
     LayerUser user = new LayerUser(options(server.connectString())).connect();
     long[] requests =
         IntStream.range(0, 300)
-            .mapToLong(
-                i ->
-                    i % 3 == 0
-                        ? user.read()
-                        : user.send(
-                            Transaction.of(
-                                new Create(DocumentKey.node("n" + i), NodeDocument.EMPTY))))
+            .mapToLong(i ->
+                i % 3 == 0
+                    ? user.read()
+                    : user.send(
+                        Transaction.of(new Create(DocumentKey.node("n" + i), NodeDocument.EMPTY))))
             .toArray();
     user.close();
     long late = user.send(Transaction.of(new Create(DocumentKey.TERM, term(1))));
@@ -302,11 +297,9 @@ class ZooKeeperLayerTest {
         reader.read();
       }
       await()
-          .until(
-              () ->
-                  reader.watcher().stream()
-                      .anyMatch(
-                          hint -> hint instanceof Input.Changed c && c.stored().version() == 40));
+          .until(() ->
+              reader.watcher().stream()
+                  .anyMatch(hint -> hint instanceof Input.Changed c && c.stored().version() == 40));
       assertThat(reader.watcher())
           .filteredOn(Input.Changed.class::isInstance)
           .extracting(hint -> ((Input.Changed) hint).stored().problem())

@@ -66,13 +66,12 @@ abstract class FencedJdbcContract {
     newer.run(connection, write(2));
 
     assertThatExceptionOfType(StaleTokenException.class)
-        .isThrownBy(
-            () ->
-                older.run(
-                    connection,
-                    same -> {
-                      throw new AssertionError("the work was begun");
-                    }))
+        .isThrownBy(() ->
+            older.run(
+                connection,
+                same -> {
+                  throw new AssertionError("the work was begun");
+                }))
         .withMessageStartingWith(
             "ledger may not write with token 1: token 2 is in pacekeeper_fencing")
         .returns("ledger", StaleTokenException::resource)
@@ -118,14 +117,13 @@ abstract class FencedJdbcContract {
   void workThatFailsIsRolledBackAndItsRaiseWithIt() throws SQLException {
     older.claim(connection);
 
-    assertThatThrownBy(
-            () ->
-                newer.run(
-                    connection,
-                    same -> {
-                      insert(same, 2);
-                      throw new SQLException("the work failed");
-                    }))
+    assertThatThrownBy(() ->
+            newer.run(
+                connection,
+                same -> {
+                  insert(same, 2);
+                  throw new SQLException("the work failed");
+                }))
         .hasMessage("the work failed")
         .hasNoSuppressedExceptions();
 
@@ -137,13 +135,12 @@ abstract class FencedJdbcContract {
 
   @Test
   void aFirstWriteThatFailsLeavesNoRow() throws SQLException {
-    assertThatThrownBy(
-            () ->
-                newer.run(
-                    connection,
-                    same -> {
-                      throw new IllegalArgumentException("the work failed");
-                    }))
+    assertThatThrownBy(() ->
+            newer.run(
+                connection,
+                same -> {
+                  throw new IllegalArgumentException("the work failed");
+                }))
         .isInstanceOf(IllegalArgumentException.class);
 
     assertThat(token(RESOURCE)).isEmpty();
@@ -325,17 +322,16 @@ abstract class FencedJdbcContract {
   final CompletableFuture<Void> claim(FencedJdbc claiming, AtomicReference<Thread> in) {
     CompletableFuture<Void> claim = new CompletableFuture<>();
     Thread thread =
-        new Thread(
-            () -> {
-              in.set(Thread.currentThread());
-              try (Connection own = database().connect()) {
-                database().limitWaiting(own, Duration.ofSeconds(1));
-                claiming.claim(own);
-                claim.complete(null);
-              } catch (Throwable e) {
-                claim.completeExceptionally(e);
-              }
-            });
+        new Thread(() -> {
+          in.set(Thread.currentThread());
+          try (Connection own = database().connect()) {
+            database().limitWaiting(own, Duration.ofSeconds(1));
+            claiming.claim(own);
+            claim.complete(null);
+          } catch (Throwable e) {
+            claim.completeExceptionally(e);
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return claim;

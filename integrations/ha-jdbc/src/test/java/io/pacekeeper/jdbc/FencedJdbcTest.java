@@ -47,18 +47,16 @@ class FencedJdbcTest {
     Database database = new H2Database();
     database.prepare(FencedJdbc.ddl(), "create table entry (writer bigint)");
     try (Connection connection = database.connect()) {
-      assertThatThrownBy(
-              () ->
-                  fenced.run(
-                      withoutRollback(connection),
-                      same -> {
-                        Database.execute(same, "insert into entry values (7)");
-                        throw new SQLException("the work failed");
-                      }))
+      assertThatThrownBy(() ->
+              fenced.run(
+                  withoutRollback(connection),
+                  same -> {
+                    Database.execute(same, "insert into entry values (7)");
+                    throw new SQLException("the work failed");
+                  }))
           .hasMessage("the work failed")
-          .satisfies(
-              e ->
-                  assertThat(e.getSuppressed()).singleElement().asString().contains("no rollback"));
+          .satisfies(e ->
+              assertThat(e.getSuppressed()).singleElement().asString().contains("no rollback"));
 
       assertThat(connection.getAutoCommit()).isFalse();
       connection.rollback();

@@ -137,10 +137,9 @@ abstract class NumberedInstancesContract {
         Start one = starts.get(Math.max(0, step / 3 - random.nextInt(6)));
         boolean stale =
             written.stream()
-                .anyMatch(
-                    other ->
-                        other.token() > one.token()
-                            && (other.max() != one.max() || other.instance() == one.instance()));
+                .anyMatch(other ->
+                    other.token() > one.token()
+                        && (other.max() != one.max() || other.instance() == one.instance()));
 
         assertThat(writes(writer("job" + seed, one.instance(), one.max(), one.token())))
             .as("%s after %s", one, written)
@@ -164,11 +163,10 @@ abstract class NumberedInstancesContract {
       long session = database().session(next);
 
       Future<?> claim =
-          threads.submit(
-              () -> {
-                job(0, max, 3).claim(next);
-                return null;
-              });
+          threads.submit(() -> {
+            job(0, max, 3).claim(next);
+            return null;
+          });
 
       await().until(() -> database().isWaiting(connection, session));
       assertThat(claim).isNotDone();
@@ -188,14 +186,13 @@ abstract class NumberedInstancesContract {
 
     for (FencedJdbc one : all) {
       claims.add(
-          threads.submit(
-              () -> {
-                try (Connection own = database().connect()) {
-                  own.setTransactionIsolation(isolation);
-                  one.claim(own);
-                }
-                return null;
-              }));
+          threads.submit(() -> {
+            try (Connection own = database().connect()) {
+              own.setTransactionIsolation(isolation);
+              one.claim(own);
+            }
+            return null;
+          }));
     }
 
     for (Future<?> claim : claims) {

@@ -52,15 +52,14 @@ final class OneWriter {
     CompletableFuture<Outcome> ending = new CompletableFuture<>();
     outcome = ending;
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                pass();
-                ending.complete(outcomeOf(steps));
-              } catch (Throwable e) {
-                ending.completeExceptionally(e);
-              }
-            });
+        new Thread(() -> {
+          try {
+            pass();
+            ending.complete(outcomeOf(steps));
+          } catch (Throwable e) {
+            ending.completeExceptionally(e);
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

@@ -53,24 +53,22 @@ class PostgresFencedJdbcTest extends FencedJdbcContract {
     Database.execute(dead, "insert into entry values (1, 1)");
     long session = database().session(dead);
     Thread statement =
-        new Thread(
-            () -> {
-              try {
-                Database.execute(dead, "select pg_sleep(60)");
-              } catch (SQLException expected) {
-                // The connection is gone.
-              }
-            });
+        new Thread(() -> {
+          try {
+            Database.execute(dead, "select pg_sleep(60)");
+          } catch (SQLException expected) {
+            // The connection is gone.
+          }
+        });
     statement.start();
     await()
-        .until(
-            () ->
-                Database.longs(
-                        connection,
-                        "select count(*) from pg_stat_activity where wait_event = 'PgSleep' and pid"
-                            + " = ?",
-                        session)
-                    .equals(List.of(1L)));
+        .until(() ->
+            Database.longs(
+                    connection,
+                    "select count(*) from pg_stat_activity where wait_event = 'PgSleep' and pid"
+                        + " = ?",
+                    session)
+                .equals(List.of(1L)));
 
     dead.abort(Runnable::run);
     newer.run(connection, same -> Database.execute(same, "insert into entry values (1, 2)"));

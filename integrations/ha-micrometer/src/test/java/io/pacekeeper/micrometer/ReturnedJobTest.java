@@ -40,11 +40,10 @@ class ReturnedJobTest {
   private static void awaitOnAllNodes(ScrapedCluster cluster, String health) {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(cluster.lines())
-                    .filteredOn(line -> line.matches("pacekeeper_cluster_health.* 1.0"))
-                    .hasSize(3)
-                    .allMatch(line -> line.contains("health=\"" + health + "\"")));
+        .untilAsserted(() ->
+            assertThat(cluster.lines())
+                .filteredOn(line -> line.matches("pacekeeper_cluster_health.* 1.0"))
+                .hasSize(3)
+                .allMatch(line -> line.contains("health=\"" + health + "\"")));
   }
 }

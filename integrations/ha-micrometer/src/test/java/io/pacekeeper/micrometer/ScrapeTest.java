@@ -183,11 +183,10 @@ class ScrapeTest {
   @Test
   void aSickClusterRaisesTheAlertsOfItsDiseases() throws Exception {
     assertThat(
-            alerts(
-                line ->
-                    line.startsWith("pacekeeper_resource_missing") && line.contains("ledger")
-                        ? line.replaceAll("\\S+$", "1")
-                        : without("pacekeeper_resource_active", "ledger", line)))
+            alerts(line ->
+                line.startsWith("pacekeeper_resource_missing") && line.contains("ledger")
+                    ? line.replaceAll("\\S+$", "1")
+                    : without("pacekeeper_resource_active", "ledger", line)))
         .contains("PacekeeperNotExactlyOneActive", "ledger has 0 started instances in shop")
         .doesNotContain("PacekeeperNoDc", "db has");
     assertThat(alerts(line -> without("pacekeeper_node_dc", "", line))).contains("PacekeeperNoDc");
@@ -196,11 +195,10 @@ class ScrapeTest {
                 line -> line.replaceAll("^(pacekeeper_lease_remaining.*node1.*) \\S+$", "$1 0.1")))
         .contains("PacekeeperLeaseRunningOut");
     assertThat(
-            alerts(
-                line ->
-                    line.startsWith("pacekeeper_resource_blocked")
-                        ? line.replaceAll("\\S+$", "1")
-                        : line))
+            alerts(line ->
+                line.startsWith("pacekeeper_resource_blocked")
+                    ? line.replaceAll("\\S+$", "1")
+                    : line))
         .contains("PacekeeperResourceBlocked");
   }
 
@@ -227,11 +225,10 @@ class ScrapeTest {
     }
     test.append("    alert_rule_test:\n");
     names(Pattern.compile("alert: (\\w+)"), Files.readString(ALERTS))
-        .forEach(
-            alert ->
-                test.append("      - {eval_time: 10m, alertname: ")
-                    .append(alert)
-                    .append(", exp_alerts: []}\n"));
+        .forEach(alert ->
+            test.append("      - {eval_time: 10m, alertname: ")
+                .append(alert)
+                .append(", exp_alerts: []}\n"));
     Path file = Files.writeString(Files.createTempFile(folder, "rules", ".yml"), test);
     return Promtool.refusals(folder, file, "test", "rules", file.toString());
   }

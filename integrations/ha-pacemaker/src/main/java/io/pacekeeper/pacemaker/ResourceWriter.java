@@ -72,12 +72,11 @@ final class ResourceWriter {
       xml.open("op").id(operation.id());
       operation
           .attributes()
-          .forEach(
-              (name, value) -> {
-                if (!name.equals("id")) {
-                  xml.put(name, value);
-                }
-              });
+          .forEach((name, value) -> {
+            if (!name.equals("id")) {
+              xml.put(name, value);
+            }
+          });
       attributes.sets("meta_attributes", operation.meta());
       attributes.sets("instance_attributes", operation.parameters());
       xml.close();

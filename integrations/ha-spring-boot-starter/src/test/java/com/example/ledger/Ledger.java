@@ -41,8 +41,7 @@ public class Ledger {
             });
     // Not @Scheduled, which would run on every instance of the application.
     bookings = Executors.newSingleThreadScheduledExecutor();
-    var _ =
-        bookings.scheduleWithFixedDelay(() -> book(activation), 0, 50, TimeUnit.MILLISECONDS);
+    var _ = bookings.scheduleWithFixedDelay(() -> book(activation), 0, 50, TimeUnit.MILLISECONDS);
   }
 
   /** Returns when the last booking has ended; the timeout of the stop limits the wait. */
@@ -56,16 +55,15 @@ public class Ledger {
 
   private void book(Activation activation) {
     try {
-      transactions.executeWithoutResult(
-          status -> {
-            database.execute(
-                (ConnectionCallback<Void>)
-                    connection -> {
-                      FencedJdbc.of(activation).check(connection);
-                      return null;
-                    });
-            database.update("insert into booking (node) values (?)", node.name());
-          });
+      transactions.executeWithoutResult(status -> {
+        database.execute(
+            (ConnectionCallback<Void>)
+                connection -> {
+                  FencedJdbc.of(activation).check(connection);
+                  return null;
+                });
+        database.update("insert into booking (node) values (?)", node.name());
+      });
     } catch (RuntimeException e) {
       activation.failed("a booking has failed: " + e);
     }

@@ -158,11 +158,10 @@ class AdminEndpointTest {
     assertThat(node.isActive("ledger")).isFalse();
     assertThat(node.status().resources().get(0).stoppedClaims())
         .singleElement()
-        .satisfies(
-            claim -> {
-              assertThat(claim.owner() + ": " + claim.reason()).isEqualTo("ann: audit");
-              assertThat(claim.until()).isNotNull();
-            });
+        .satisfies(claim -> {
+          assertThat(claim.owner() + ": " + claim.reason()).isEqualTo("ann: audit");
+          assertThat(claim.until()).isNotNull();
+        });
     assertThat(send(post("{'verb':'enable','resource':'ledger','everybody':true,'wait':'30s'}")))
         .startsWith("200 ");
     assertThat(node.isActive("ledger")).isTrue();
@@ -306,11 +305,10 @@ class AdminEndpointTest {
         .withPropertyValues(
             "management.endpoints.web.exposure.include=*",
             "management.endpoints.access.default=UNRESTRICTED")
-        .run(
-            all ->
-                assertThat(all)
-                    .hasSingleBean(PacekeeperEndpoint.class)
-                    .doesNotHaveBean(AdminEndpoint.class));
+        .run(all ->
+            assertThat(all)
+                .hasSingleBean(PacekeeperEndpoint.class)
+                .doesNotHaveBean(AdminEndpoint.class));
   }
 
   private static HttpRequest.Builder post(String json) {

@@ -44,11 +44,10 @@ class AdvisedOperationsTest {
     ProxyFactory factory = new ProxyFactory(new Ledger());
     factory.setProxyTargetClass(true);
     factory.addAdvice(advice);
-    contexts.start(
-        context -> {
-          context.getBeanFactory().registerSingleton("service", factory.getProxy());
-          context.getBeanFactory().registerSingleton("observations", registry);
-        });
+    contexts.start(context -> {
+      context.getBeanFactory().registerSingleton("service", factory.getProxy());
+      context.getBeanFactory().registerSingleton("observations", registry);
+    });
     return contexts.agent();
   }
 
@@ -66,21 +65,19 @@ class AdvisedOperationsTest {
   @Test
   void theStageInsideTheStageOfAStopIsAwaitedEvenIfTheAdviceThrows() throws Exception {
     ResourceAgent agent =
-        advised(
-            call -> {
-              Object result = call.proceed();
-              if (call.getMethod().getName().equals("stop")) {
-                throw new IllegalStateException("the commit has failed");
-              }
-              return result;
-            });
+        advised(call -> {
+          Object result = call.proceed();
+          if (call.getMethod().getName().equals("stop")) {
+            throw new IllegalStateException("the commit has failed");
+          }
+          return result;
+        });
     agent.start(null);
     FutureTask<Boolean> stop =
-        new FutureTask<>(
-            () -> {
-              agent.stop();
-              return true;
-            });
+        new FutureTask<>(() -> {
+          agent.stop();
+          return true;
+        });
     Thread thread = new Thread(stop);
 
     thread.start();

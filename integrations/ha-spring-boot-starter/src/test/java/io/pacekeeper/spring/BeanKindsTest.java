@@ -260,11 +260,10 @@ class BeanKindsTest {
 
   private Refreshable startRefreshed() {
     Refreshable scope = new Refreshable();
-    contexts.start(
-        context -> {
-          context.getBeanFactory().registerScope("refresh", scope);
-          context.register(Refreshed.class);
-        });
+    contexts.start(context -> {
+      context.getBeanFactory().registerScope("refresh", scope);
+      context.register(Refreshed.class);
+    });
     return scope;
   }
 
@@ -313,13 +312,11 @@ class BeanKindsTest {
 
   @Test
   void aBeanThatExistsOnlyDuringARequestIsRefused() {
-    assertThatThrownBy(
-            () ->
-                contexts.start(
-                    context -> {
-                      context.getBeanFactory().registerScope("request", new RequestScope());
-                      context.register(PerRequest.class);
-                    }))
+    assertThatThrownBy(() ->
+            contexts.start(context -> {
+              context.getBeanFactory().registerScope("request", new RequestScope());
+              context.register(PerRequest.class);
+            }))
         .cause()
         .hasMessage(
             "the bean worker has @HaResource, but it exists only within its scope 'request': make"
@@ -374,10 +371,9 @@ class BeanKindsTest {
   @Test
   void aResourceThatShowsItsClassTooLateIsNamed() {
     contexts
-        .start(
-            context ->
-                context.registerBean(
-                    "worker", Runnable.class, Worker::new, bean -> bean.setLazyInit(true)))
+        .start(context ->
+            context.registerBean(
+                "worker", Runnable.class, Worker::new, bean -> bean.setLazyInit(true)))
         .getBean("worker");
 
     assertThat(contexts.resources()).isEmpty();
@@ -398,11 +394,10 @@ class BeanKindsTest {
 
   @Test
   void aStarterThatIsTurnedOffNamesWhatItDoesNotRun() {
-    contexts.start(
-        context -> {
-          TestPropertyValues.of("pacekeeper.enabled=false").applyTo(context);
-          context.registerBean("worker", Worker.class);
-        });
+    contexts.start(context -> {
+      TestPropertyValues.of("pacekeeper.enabled=false").applyTo(context);
+      context.registerBean("worker", Worker.class);
+    });
 
     assertThat(contexts.lines(Level.INFO))
         .contains("pacekeeper.enabled is false, so the starter does not run the beans [worker]");

@@ -116,21 +116,19 @@ final class Contexts implements BeforeEachCallback, AfterEachCallback {
   /** Checks that a stop waits, for a reason, until its timeout interrupts it. */
   void assertStopWaits(ResourceAgent agent, String reason) {
     FutureTask<Boolean> stop =
-        new FutureTask<>(
-            () -> {
-              agent.stop();
-              return true;
-            });
+        new FutureTask<>(() -> {
+          agent.stop();
+          return true;
+        });
     Thread thread = new Thread(stop);
     thread.start();
     Awaitility.await()
         .pollInterval(Duration.ofMillis(5))
         .atMost(WAIT)
-        .until(
-            () ->
-                stop.isDone()
-                    || Stream.of(thread.getStackTrace())
-                        .anyMatch(frame -> frame.getMethodName().equals("sleep")));
+        .until(() ->
+            stop.isDone()
+                || Stream.of(thread.getStackTrace())
+                    .anyMatch(frame -> frame.getMethodName().equals("sleep")));
     thread.interrupt();
     assertThat(stop)
         .failsWithin(WAIT)

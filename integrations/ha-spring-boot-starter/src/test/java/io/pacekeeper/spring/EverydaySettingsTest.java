@@ -110,9 +110,8 @@ class EverydaySettingsTest {
 
     assertThatIllegalArgumentException()
         .isThrownBy(() -> build(properties))
-        .satisfies(
-            refusal ->
-                assertThat(Throwables.getStackTraceAsString(refusal) + properties)
-                    .doesNotContain("Qz7mark"));
+        .satisfies(refusal ->
+            assertThat(Throwables.getStackTraceAsString(refusal) + properties)
+                .doesNotContain("Qz7mark"));
   }
 }

@@ -23,13 +23,10 @@ class FixedConditionTest {
   }
 
   private ConfigurableApplicationContext start(boolean built, boolean run) {
-    return contexts.start(
-        context -> {
-          TestPropertyValues.of("pacekeeper.enabled=" + built).applyTo(context);
-          context.addBeanFactoryPostProcessor(
-              factory ->
-                  TestPropertyValues.of("pacekeeper.enabled=" + (run ? "on" : "off"))
-                      .applyTo(context));
-        });
+    return contexts.start(context -> {
+      TestPropertyValues.of("pacekeeper.enabled=" + built).applyTo(context);
+      context.addBeanFactoryPostProcessor(factory ->
+          TestPropertyValues.of("pacekeeper.enabled=" + (run ? "on" : "off")).applyTo(context));
+    });
   }
 }

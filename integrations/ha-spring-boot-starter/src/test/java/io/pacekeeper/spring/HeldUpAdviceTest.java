@@ -181,11 +181,10 @@ class HeldUpAdviceTest {
     ResourceAgent agent = heldUpIn("stop", new Ledger());
     agent.start(activation);
     CompletableFuture<Void> waited =
-        waits.thenRunAsync(
-            () -> {
-              await().during(Duration.ofMillis(200)).until(() -> !calls.contains("stop"));
-              databaseIsBack.complete(true);
-            });
+        waits.thenRunAsync(() -> {
+          await().during(Duration.ofMillis(200)).until(() -> !calls.contains("stop"));
+          databaseIsBack.complete(true);
+        });
 
     agent.stop();
     waited.join();

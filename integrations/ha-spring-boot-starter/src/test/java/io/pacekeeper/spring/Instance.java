@@ -61,13 +61,12 @@ final class Instance {
     this.queue = queue;
     this.port = port;
     this.book = book;
-    contexts.start(
-        fresh -> {
-          context = fresh;
-          set("queue=" + queue);
-          bean("instance", this);
-          beans.accept(this);
-        });
+    contexts.start(fresh -> {
+      context = fresh;
+      set("queue=" + queue);
+      bean("instance", this);
+      beans.accept(this);
+    });
     resource = contexts.resources().get(contexts.resources().size() - 1);
     lateChange.run();
   }

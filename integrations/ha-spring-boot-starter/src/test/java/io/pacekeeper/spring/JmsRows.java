@@ -140,21 +140,19 @@ final class JmsRows {
     void executorThatIsFull(BooleanSupplier full) {
       shared();
       polling.setMaxMessagesPerTask(1);
-      polling.setTaskExecutor(
-          task -> {
-            if (full.getAsBoolean()) {
-              throw new RejectedExecutionException("full");
-            }
-            new Thread(task).start();
-          });
+      polling.setTaskExecutor(task -> {
+        if (full.getAsBoolean()) {
+          throw new RejectedExecutionException("full");
+        }
+        new Thread(task).start();
+      });
     }
 
     void throwingErrorHandler() {
-      factory.setErrorHandler(
-          failure -> {
-            app.pass(Place.ERROR_HANDLER_THAT_THROWS);
-            throw new IllegalStateException(failure);
-          });
+      factory.setErrorHandler(failure -> {
+        app.pass(Place.ERROR_HANDLER_THAT_THROWS);
+        throw new IllegalStateException(failure);
+      });
     }
 
     /** ActiveMQ Classic does that if its broker is silent for a while. */

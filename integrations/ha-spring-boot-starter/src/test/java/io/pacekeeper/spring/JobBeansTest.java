@@ -94,13 +94,11 @@ class JobBeansTest {
 
   @Test
   void aJobOfABeanThatARefreshDestroysIsRefused() {
-    assertThatThrownBy(
-            () ->
-                contexts.start(
-                    context -> {
-                      context.getBeanFactory().registerScope("refresh", new SimpleThreadScope());
-                      context.register(Refreshed.class);
-                    }))
+    assertThatThrownBy(() ->
+            contexts.start(context -> {
+              context.getBeanFactory().registerScope("refresh", new SimpleThreadScope());
+              context.register(Refreshed.class);
+            }))
         .hasMessageContainingAll("Refreshed has @HaJob and @RefreshScope", "can inject a bean");
   }
 
@@ -126,26 +124,25 @@ class JobBeansTest {
   @Test
   void jobsRunInsideTheirAdviceAndEndWithTheirMethod(@TempDir Path folder) {
     Reports reports = new Reports();
-    contexts.start(
-        context -> {
-          context
-              .getEnvironment()
-              .getPropertySources()
-              .addFirst(new MapPropertySource("test", Map.of("report.id", "report")));
-          context.register(WithAsync.class, Slow.class);
-          context.registerBean(
-              "reports",
-              Object.class,
-              () ->
-                  proxy(
-                      reports,
-                      call -> {
-                        reports.calls.add("advice");
-                        return call.proceed();
-                      }));
-          context.registerBean("locked", Object.class, () -> proxy(new Locked(), call -> null));
-          context.registerBean("still", Object.class, () -> proxy(new StillLocked(), call -> null));
-        });
+    contexts.start(context -> {
+      context
+          .getEnvironment()
+          .getPropertySources()
+          .addFirst(new MapPropertySource("test", Map.of("report.id", "report")));
+      context.register(WithAsync.class, Slow.class);
+      context.registerBean(
+          "reports",
+          Object.class,
+          () ->
+              proxy(
+                  reports,
+                  call -> {
+                    reports.calls.add("advice");
+                    return call.proceed();
+                  }));
+      context.registerBean("locked", Object.class, () -> proxy(new Locked(), call -> null));
+      context.registerBean("still", Object.class, () -> proxy(new StillLocked(), call -> null));
+    });
     assertThat(contexts.resources())
         .extracting(job -> job.id() + (job.isTurnedOff() ? " is off" : ""))
         .containsExactlyInAnyOrder("report", "async", "locked", "still", "mail is off");

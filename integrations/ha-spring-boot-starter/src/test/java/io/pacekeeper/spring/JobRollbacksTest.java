@@ -135,13 +135,12 @@ class JobRollbacksTest {
 
   private void start(Class<?>... beans) {
     db.execute("create table charge (customer int)");
-    contexts.start(
-        context -> {
-          context.registerBean(JdbcTemplate.class, () -> db);
-          context.registerBean(
-              DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(source));
-          context.register(beans);
-        });
+    contexts.start(context -> {
+      context.registerBean(JdbcTemplate.class, () -> db);
+      context.registerBean(
+          DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(source));
+      context.register(beans);
+    });
   }
 
   private List<Integer> chargesAfter(Result result) {

@@ -109,14 +109,13 @@ class JobTransactionsTest {
         .withBean(
             DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(source))
         .withBean(Charges.class)
-        .run(
-            context -> {
-              service.complete(context.getBean(Charges.class));
-              HaNode node = context.getBean(HaNode.class);
-              assertThat(charged).succeedsWithin(WAIT);
-              node.admin().disable("billing").applyAndWait(WAIT);
-              stored.putAll(node.admin().checkpoints("billing").get(0).values());
-            });
+        .run(context -> {
+          service.complete(context.getBean(Charges.class));
+          HaNode node = context.getBean(HaNode.class);
+          assertThat(charged).succeedsWithin(WAIT);
+          node.admin().disable("billing").applyAndWait(WAIT);
+          stored.putAll(node.admin().checkpoints("billing").get(0).values());
+        });
     return JobStatus.of(stored).orElseThrow().last().result();
   }
 
@@ -171,14 +170,12 @@ class JobTransactionsTest {
 
   @Test
   void aRunThatFailsByItselfKeepsTheRulesOfSpring() {
-    pauseWithoutOwnTransaction(
-        run ->
-            inService(
-                afterACharge(
-                    same -> {
-                      throw new IOException("declined");
-                    }),
-                run));
+    pauseWithoutOwnTransaction(run ->
+        inService(
+            afterACharge(same -> {
+              throw new IOException("declined");
+            }),
+            run));
 
     assertThat(charges()).containsExactly(1);
   }

@@ -36,11 +36,10 @@ class JobsForEachTenantTest {
         CompletableFuture<?> all = CompletableFuture.completedFuture(true);
         for (int tenant : List.of(0, 1, 2)) {
           all =
-              all.thenCompose(
-                  any ->
-                      ForEachTenant.callFor(tenant, call) instanceof CompletableFuture<?> stage
-                          ? stage.handle((value, failure) -> true)
-                          : CompletableFuture.completedFuture(true));
+              all.thenCompose(any ->
+                  ForEachTenant.callFor(tenant, call) instanceof CompletableFuture<?> stage
+                      ? stage.handle((value, failure) -> true)
+                      : CompletableFuture.completedFuture(true));
         }
         return all;
       };
@@ -88,10 +87,9 @@ class JobsForEachTenantTest {
   private String start(Object bean, String timeout, MethodInterceptor... advice) {
     contexts
         .with("timeout=" + timeout)
-        .start(
-            context ->
-                context.registerBean(
-                    "billing", Object.class, () -> ForEachTenant.advised(bean, advice)));
+        .start(context ->
+            context.registerBean(
+                "billing", Object.class, () -> ForEachTenant.advised(bean, advice)));
     cluster.start(node -> contexts.resources().forEach(node::resource));
     String home = cluster.awaitActive("billing");
     cluster.advance(ofSeconds(1));

@@ -157,11 +157,10 @@ class KafkaAdapterTest {
     // Another thread tells the consumers of the stop. Until then, they may begin a record.
     await()
         .atMost(WAIT)
-        .until(
-            () ->
-                ledger.containers.stream()
-                    .flatMap(one -> one.getContainers().stream())
-                    .noneMatch(MessageListenerContainer::isRunning));
+        .until(() ->
+            ledger.containers.stream()
+                .flatMap(one -> one.getContainers().stream())
+                .noneMatch(MessageListenerContainer::isRunning));
     ledger.proceed.release(2);
     agent.stop();
     assertThat(ledger.open).hasValue(0);
@@ -242,11 +241,10 @@ class KafkaAdapterTest {
     KafkaMessageDrivenChannelAdapter<String, String> endpoint(
         ConcurrentKafkaListenerContainerFactory<String, String> factory) {
       var endpoint = new KafkaMessageDrivenChannelAdapter<>(factory.createContainer("orders"));
-      endpoint.setOutputChannel(
-          (message, timeout) -> {
-            ledger.book((String) message.getPayload());
-            return true;
-          });
+      endpoint.setOutputChannel((message, timeout) -> {
+        ledger.book((String) message.getPayload());
+        return true;
+      });
       endpoint.setRole("leader");
       return endpoint;
     }
@@ -255,10 +253,9 @@ class KafkaAdapterTest {
   static class Retries {
     @Bean
     static KafkaTemplate<String, String> kafkaTemplate() {
-      return new KafkaTemplate<>(
-          () -> {
-            throw new AssertionError("nothing is sent");
-          });
+      return new KafkaTemplate<>(() -> {
+        throw new AssertionError("nothing is sent");
+      });
     }
 
     @Bean

@@ -125,11 +125,10 @@ class LazyJobsTest {
 
   @Test
   void aHiddenJobThatAnotherJobNeedsIsAddedAtTheStart() {
-    contexts.start(
-        context -> {
-          context.registerBean("hidden", Task.class, Report::new, bean -> bean.setLazyInit(true));
-          context.register(User.class);
-        });
+    contexts.start(context -> {
+      context.registerBean("hidden", Task.class, Report::new, bean -> bean.setLazyInit(true));
+      context.register(User.class);
+    });
 
     assertThat(contexts.resources())
         .extracting(Resource::id)
@@ -171,15 +170,14 @@ class LazyJobsTest {
   @Test
   void aLateJobThatSpringWouldRunTooIsNotAddedAndItsBeanStaysUsable() {
     contexts
-        .start(
-            context -> {
-              context.registerBean(ScheduledAnnotationBeanPostProcessor.class);
-              context.registerBean(
-                  "hidden",
-                  Task.class,
-                  () -> new AsJob(new CopyOnWriteArrayList<>()),
-                  bean -> bean.setLazyInit(true));
-            })
+        .start(context -> {
+          context.registerBean(ScheduledAnnotationBeanPostProcessor.class);
+          context.registerBean(
+              "hidden",
+              Task.class,
+              () -> new AsJob(new CopyOnWriteArrayList<>()),
+              bean -> bean.setLazyInit(true));
+        })
         .getBean("hidden");
 
     assertThat(contexts.resources()).isEmpty();

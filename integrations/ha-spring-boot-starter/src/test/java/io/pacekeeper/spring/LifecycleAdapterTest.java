@@ -145,29 +145,27 @@ class LifecycleAdapterTest {
 
   @Test
   void aProxyDoesNotHideTheAnnotation() throws Exception {
-    contexts.start(
-        context ->
-            context.registerBean(
-                SmartLifecycle.class,
-                () -> (SmartLifecycle) new ProxyFactory(new Annotated()).getProxy()));
+    contexts.start(context ->
+        context.registerBean(
+            SmartLifecycle.class,
+            () -> (SmartLifecycle) new ProxyFactory(new Annotated()).getProxy()));
     assertThat(CALLS).isEmpty();
     assertThat(started().monitor()).isTrue();
   }
 
   @Test
   void beansFromTheEnvironmentStartByPhaseAndStopInReverse() throws Exception {
-    contexts.start(
-        context -> {
-          context
-              .getEnvironment()
-              .getPropertySources()
-              .addFirst(
-                  new SystemEnvironmentPropertySource(
-                      "test-systemEnvironment",
-                      Map.of("PACEKEEPER_RESOURCES_FEED_BEANS", "late,early")));
-          context.registerBean("late", Feed.class, () -> Feed.inPhase(2));
-          context.registerBean("early", Feed.class, () -> Feed.inPhase(1));
-        });
+    contexts.start(context -> {
+      context
+          .getEnvironment()
+          .getPropertySources()
+          .addFirst(
+              new SystemEnvironmentPropertySource(
+                  "test-systemEnvironment",
+                  Map.of("PACEKEEPER_RESOURCES_FEED_BEANS", "late,early")));
+      context.registerBean("late", Feed.class, () -> Feed.inPhase(2));
+      context.registerBean("early", Feed.class, () -> Feed.inPhase(1));
+    });
     started().stop();
     assertThat(CALLS).containsExactly("start 1", "start 2", "stop 2", "stop 1");
   }
@@ -240,14 +238,12 @@ class LifecycleAdapterTest {
         .withConfiguration(AutoConfigurations.of(PacekeeperAutoConfiguration.class))
         .withBean("feed", Feed.class, () -> feed)
         .withPropertyValues(NAMED, "pacekeeper.standalone-folder=" + folder)
-        .run(
-            context -> {
-              assertThat(context.getBean(HaNode.class).awaitActive("feed", WAIT)).isTrue();
-              context.stop();
-              assertThat(CALLS).hasSize(3).element(1).asString().contains("-operation-");
-              assertThat(contexts.warnings())
-                  .noneMatch(line -> line.contains("pacekeeper.resources"));
-            });
+        .run(context -> {
+          assertThat(context.getBean(HaNode.class).awaitActive("feed", WAIT)).isTrue();
+          context.stop();
+          assertThat(CALLS).hasSize(3).element(1).asString().contains("-operation-");
+          assertThat(contexts.warnings()).noneMatch(line -> line.contains("pacekeeper.resources"));
+        });
   }
 
   @ParameterizedTest

@@ -69,11 +69,10 @@ class ListenerMovesTest {
         System.getProperty("rows", Boolean.getBoolean("pacekeeper.thorough") ? "" : null);
     return Stream.of(KafkaRows.all(), RabbitRows.all(), JmsRows.all())
         .flatMap(rows -> rows)
-        .filter(
-            row ->
-                chosen == null
-                    ? row.everyChange
-                    : Pattern.compile(chosen).matcher(row.toString()).find());
+        .filter(row ->
+            chosen == null
+                ? row.everyChange
+                : Pattern.compile(chosen).matcher(row.toString()).find());
   }
 
   static Stream<Row> rowsWithSilence() {
@@ -334,11 +333,10 @@ class ListenerMovesTest {
     await()
         .dontCatchUncaughtExceptions()
         .atMost(WAIT)
-        .untilAsserted(
-            () ->
-                assertThat(sent.stream().filter(order -> !book.booked.contains(order)))
-                    .as("lost")
-                    .isEmpty());
+        .untilAsserted(() ->
+            assertThat(sent.stream().filter(order -> !book.booked.contains(order)))
+                .as("lost")
+                .isEmpty());
   }
 
   private void assertEachBookedOnce() {

@@ -78,11 +78,10 @@ class OrdinaryJobsTest {
         .startsWith("job dated has open due times");
     assertThat(List.of("polite", "migrated"))
         .as("runs were cut short")
-        .allMatch(
-            job ->
-                !JobLedger.of(cluster.admin().checkpoints(job).get(0))
-                    .orElseThrow()
-                    .dropped()
-                    .isEmpty());
+        .allMatch(job ->
+            !JobLedger.of(cluster.admin().checkpoints(job).get(0))
+                .orElseThrow()
+                .dropped()
+                .isEmpty());
   }
 }

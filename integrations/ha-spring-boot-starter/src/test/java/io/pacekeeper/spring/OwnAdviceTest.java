@@ -198,20 +198,18 @@ class OwnAdviceTest {
               }
             });
     Running stop =
-        Running.of(
-            () -> {
-              agent.stop();
-              return CALLS.add("returned");
-            });
-    MethodInvocation call = postponed.take();
-    Running.of(
-        () -> {
-          try {
-            return call.proceed();
-          } catch (Throwable e) {
-            return e;
-          }
+        Running.of(() -> {
+          agent.stop();
+          return CALLS.add("returned");
         });
+    MethodInvocation call = postponed.take();
+    Running.of(() -> {
+      try {
+        return call.proceed();
+      } catch (Throwable e) {
+        return e;
+      }
+    });
     await().until(() -> CALLS.contains("stopping"));
 
     stop.thread.interrupt();
@@ -227,11 +225,10 @@ class OwnAdviceTest {
   void aStartThatAdviceHasNotBegunByItsTimeoutFailsAndNeverRuns() throws Exception {
     ResourceAgent agent = postponing(new Worker());
     Running start =
-        Running.of(
-            () -> {
-              agent.start(null);
-              return null;
-            });
+        Running.of(() -> {
+          agent.start(null);
+          return null;
+        });
     MethodInvocation late = postponed.take();
 
     start.thread.interrupt();

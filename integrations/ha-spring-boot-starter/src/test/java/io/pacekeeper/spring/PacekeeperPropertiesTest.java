@@ -57,27 +57,24 @@ class PacekeeperPropertiesTest {
         .isThrownBy(() -> node(defaults, new MockEnvironment()))
         .withMessageContaining("set pacekeeper.cluster or spring.application.name");
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                node(
-                    defaults,
-                    new MockEnvironment().withProperty("spring.application.name", "Order Service")))
+        .isThrownBy(() ->
+            node(
+                defaults,
+                new MockEnvironment().withProperty("spring.application.name", "Order Service")))
         .withMessageContaining("set pacekeeper.cluster");
   }
 
   @Test
   void thePropertiesOfPeersReachTheBuilderUnlessTheyAreEmpty() {
     Map.of("peer-port", "-1", "peer-bind-address", "a", "peer-address", "a", "outage-limit", "5m")
-        .forEach(
-            (name, value) -> {
-              String key = "pacekeeper." + name;
-              assertThatIllegalArgumentException()
-                  .isThrownBy(
-                      () -> node(bind(Map.of("pacekeeper.node", "node1", key, value)), bank()))
-                  .withMessageStartingWith("the " + name.replace('-', ' '));
-              assertThat(node(bind(Map.of("pacekeeper.node", "node1", key, "")), bank()).name())
-                  .isEqualTo("node1");
-            });
+        .forEach((name, value) -> {
+          String key = "pacekeeper." + name;
+          assertThatIllegalArgumentException()
+              .isThrownBy(() -> node(bind(Map.of("pacekeeper.node", "node1", key, value)), bank()))
+              .withMessageStartingWith("the " + name.replace('-', ' '));
+          assertThat(node(bind(Map.of("pacekeeper.node", "node1", key, "")), bank()).name())
+              .isEqualTo("node1");
+        });
   }
 
   @Test

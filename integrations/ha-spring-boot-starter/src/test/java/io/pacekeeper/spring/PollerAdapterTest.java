@@ -70,11 +70,10 @@ class PollerAdapterTest {
                 poller = consumer;
               } else {
                 poller =
-                    app.poller(
-                        () ->
-                            Optional.ofNullable(queue.receive())
-                                .map(one -> new GenericMessage<Object>(one.getPayload()))
-                                .orElse(null));
+                    app.poller(() ->
+                        Optional.ofNullable(queue.receive())
+                            .map(one -> new GenericMessage<Object>(one.getPayload()))
+                            .orElse(null));
               }
               poller.setErrorHandler(failure -> app.recover());
               if (onAPool) {

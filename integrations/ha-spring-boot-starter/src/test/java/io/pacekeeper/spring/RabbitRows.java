@@ -156,11 +156,10 @@ final class RabbitRows {
     }
 
     void errorHandler() {
-      factory.setErrorHandler(
-          failure -> {
-            app.recover();
-            throw new ImmediateAcknowledgeAmqpException("recovered");
-          });
+      factory.setErrorHandler(failure -> {
+        app.recover();
+        throw new ImmediateAcknowledgeAmqpException("recovered");
+      });
     }
 
     void retries() {
@@ -185,12 +184,11 @@ final class RabbitRows {
 
     void lateAdvice() {
       bean();
-      app.onceStarted(
-          () -> {
-            var container = app.context().getBean(SimpleMessageListenerContainer.class);
-            container.setAdviceChain(RetryInterceptorBuilder.stateless().build());
-            container.stop(); // It reads its advice again after a stop.
-          });
+      app.onceStarted(() -> {
+        var container = app.context().getBean(SimpleMessageListenerContainer.class);
+        container.setAdviceChain(RetryInterceptorBuilder.stateless().build());
+        container.stop(); // It reads its advice again after a stop.
+      });
     }
 
     @SuppressWarnings("removal") // The older version has no other constructor.

@@ -72,12 +72,11 @@ abstract class RetryAdviceContract {
         };
     contexts
         .with("timeout=" + timeout, "backoff=" + backoff.toMillis())
-        .start(
-            context -> {
-              enable(context, backoff);
-              context.registerBean(Work.class, () -> counted);
-              context.register(bean);
-            });
+        .start(context -> {
+          enable(context, backoff);
+          context.registerBean(Work.class, () -> counted);
+          context.register(bean);
+        });
     Resource resource = contexts.resources().get(0);
     cluster.start(node -> node.resource(resource));
     cluster.await(() -> attempts.get() > 0);

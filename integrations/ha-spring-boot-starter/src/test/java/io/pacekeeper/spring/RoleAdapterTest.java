@@ -130,11 +130,10 @@ class RoleAdapterTest {
                       .id("source")
                       .role("leader")
                       .poller(Pollers.fixedDelay(1).maxMessagesPerPoll(3).advice(own)))
-          .handle(
-              message -> {
-                handled.incrementAndGet();
-                proceed.acquireUninterruptibly();
-              })
+          .handle(message -> {
+            handled.incrementAndGet();
+            proceed.acquireUninterruptibly();
+          })
           .get();
     }
   }

@@ -104,12 +104,10 @@ class ScheduledJobsTest {
   @Test
   void aJobMayBeInheritedBehindAProxyAndHaveAComposedSchedule() {
     var context =
-        contexts.start(
-            beans -> {
-              beans.register(Scheduling.class);
-              beans.registerBean(
-                  "sales", Object.class, () -> new ProxyFactory(new Sales()).getProxy());
-            });
+        contexts.start(beans -> {
+          beans.register(Scheduling.class);
+          beans.registerBean("sales", Object.class, () -> new ProxyFactory(new Sales()).getProxy());
+        });
 
     assertThat(tasks(context)).isEmpty();
     assertThat(contexts.resources()).hasSize(1).noneMatch(Resource::isTurnedOff);

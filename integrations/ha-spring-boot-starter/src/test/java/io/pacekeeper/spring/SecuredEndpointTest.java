@@ -47,15 +47,14 @@ class SecuredEndpointTest {
       RequestMatcher actuator = PathPatternRequestMatcher.withDefaults().matcher("/actuator/**");
       RequestMatcher json =
           request -> String.valueOf(request.getContentType()).startsWith("application/json");
-      return http.authorizeHttpRequests(
-              requests ->
-                  requests
-                      .requestMatchers("/actuator/health/**")
-                      .permitAll()
-                      .requestMatchers(actuator)
-                      .hasRole("OPERATOR")
-                      .anyRequest()
-                      .authenticated())
+      return http.authorizeHttpRequests(requests ->
+              requests
+                  .requestMatchers("/actuator/health/**")
+                  .permitAll()
+                  .requestMatchers(actuator)
+                  .hasRole("OPERATOR")
+                  .anyRequest()
+                  .authenticated())
           .httpBasic(Customizer.withDefaults())
           .csrf(csrf -> csrf.ignoringRequestMatchers(new AndRequestMatcher(actuator, json)))
           .build();

@@ -168,12 +168,11 @@ class SpringNodeTest {
         assertThat(get(context, "pacekeeper").body()).contains("\"problem\":\"");
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(get(context, "health").body())
-                        .contains(
-                            "\"connection\":\"it has no connection to ZooKeeper at ",
-                            "connection refused"));
+            .untilAsserted(() ->
+                assertThat(get(context, "health").body())
+                    .contains(
+                        "\"connection\":\"it has no connection to ZooKeeper at ",
+                        "connection refused"));
         HttpResponse<String> unknown = get(context, "pacekeeper/ledger");
         assertThat(unknown.statusCode()).isEqualTo(503);
         assertThat(unknown.body())
@@ -194,11 +193,10 @@ class SpringNodeTest {
             .doesNotContain("\"joining\"");
         await()
             .atMost(TIMEOUT)
-            .untilAsserted(
-                () ->
-                    assertThat(get(context, "health").body())
-                        .containsPattern("\"clusterHealth\":\"(HEALTHY|DEGRADED)\"")
-                        .contains("\"problems\":["));
+            .untilAsserted(() ->
+                assertThat(get(context, "health").body())
+                    .containsPattern("\"clusterHealth\":\"(HEALTHY|DEGRADED)\"")
+                    .contains("\"problems\":["));
         assertThat(applications(server.connectString())).containsExactly("books 9");
         assertThat(get(context, "health/readiness").body()).doesNotContain("pacekeeper");
         assertThat(get(context, "metrics").body()).contains("pacekeeper.node.state");
@@ -267,21 +265,19 @@ class SpringNodeTest {
               "pacekeeper.leese=1s",
               "pacekeeper.lease=2m")
           .withInitializer(context -> listen(PacekeeperAutoConfiguration.class))
-          .run(
-              context -> {
-                NodeHealth health = new NodeHealth(context.getBean(HaNode.class));
-                await()
-                    .atMost(TIMEOUT)
-                    .untilAsserted(
-                        () ->
-                            assertThat(String.valueOf(health.details().get("joining")))
-                                .startsWith("node1 cannot join: its lease of 120000 ms")
-                                .endsWith("shorten the lease or raise max-lease"));
-                assertThat(health.status()).isEqualTo("UP");
-                assertThat(logged.list)
-                    .filteredOn(line -> line.getMessage().contains("pacekeeper.leese"))
-                    .hasSize(1);
-              });
+          .run(context -> {
+            NodeHealth health = new NodeHealth(context.getBean(HaNode.class));
+            await()
+                .atMost(TIMEOUT)
+                .untilAsserted(() ->
+                    assertThat(String.valueOf(health.details().get("joining")))
+                        .startsWith("node1 cannot join: its lease of 120000 ms")
+                        .endsWith("shorten the lease or raise max-lease"));
+            assertThat(health.status()).isEqualTo("UP");
+            assertThat(logged.list)
+                .filteredOn(line -> line.getMessage().contains("pacekeeper.leese"))
+                .hasSize(1);
+          });
     }
   }
 
@@ -304,11 +300,9 @@ class SpringNodeTest {
           context -> await().atMost(TIMEOUT).until(tool::clusters, List.of("small")::equals));
       application
           .withPropertyValues("pacekeeper.chroot=/pacekeeper")
-          .run(
-              context ->
-                  assertThat(context.getStartupFailure())
-                      .hasMessageContaining(
-                          "have a path, and the chroot /pacekeeper is given too"));
+          .run(context ->
+              assertThat(context.getStartupFailure())
+                  .hasMessageContaining("have a path, and the chroot /pacekeeper is given too"));
     }
   }
 

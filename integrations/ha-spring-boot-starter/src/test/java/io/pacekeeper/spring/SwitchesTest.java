@@ -33,11 +33,10 @@ class SwitchesTest {
   @CsvSource({"off, false", "No, false", "0, false", "FALSE, false", "yes, true"})
   void theNodeIsOnOrElseTheStandInIs(String value, boolean on) {
     with("pacekeeper.enabled=" + value)
-        .run(
-            context -> {
-              assertThat(context.getBeansOfType(HaNode.class)).hasSize(on ? 1 : 0);
-              assertThat(context.getBeansOfType(DisabledInjection.class)).hasSize(on ? 0 : 1);
-            });
+        .run(context -> {
+          assertThat(context.getBeansOfType(HaNode.class)).hasSize(on ? 1 : 0);
+          assertThat(context.getBeansOfType(DisabledInjection.class)).hasSize(on ? 0 : 1);
+        });
   }
 
   @ParameterizedTest
@@ -50,11 +49,10 @@ class SwitchesTest {
   @Test
   void aValueThatIsNoBooleanStopsTheStart() {
     with("management.pacekeeper.page.enabled=never")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasStackTraceContaining("'management.pacekeeper.page.enabled'")
-                    .hasStackTraceContaining("'never'"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasStackTraceContaining("'management.pacekeeper.page.enabled'")
+                .hasStackTraceContaining("'never'"));
   }
 }

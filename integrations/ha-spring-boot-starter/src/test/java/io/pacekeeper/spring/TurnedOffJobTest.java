@@ -48,15 +48,14 @@ class TurnedOffJobTest {
             "pacekeeper.node=node1",
             "pacekeeper.companion=off",
             "pacekeeper.startup-delay=0s")
-        .run(
-            context -> {
-              HaNode node = context.getBean(HaNode.class);
-              node.join();
-              if (cron.equals("-")) {
-                await().atMost(TIMEOUT).until(() -> node.status().resources().isEmpty());
-              }
-              meanwhile.run();
-            });
+        .run(context -> {
+          HaNode node = context.getBean(HaNode.class);
+          node.join();
+          if (cron.equals("-")) {
+            await().atMost(TIMEOUT).until(() -> node.status().resources().isEmpty());
+          }
+          meanwhile.run();
+        });
   }
 
   private void awaitRun() {

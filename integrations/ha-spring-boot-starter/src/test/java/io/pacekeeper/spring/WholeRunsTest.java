@@ -133,14 +133,13 @@ class WholeRunsTest {
   }
 
   private List<Resource> jobs(Random random) {
-    contexts.start(
-        context -> {
-          context.registerBean(Streamed.class, Streamed::new);
-          context.registerBean(
-              "advised",
-              Object.class,
-              () -> ForEachTenant.advised(new Advised(), new ForEachTenant(STEPS)));
-        });
+    contexts.start(context -> {
+      context.registerBean(Streamed.class, Streamed::new);
+      context.registerBean(
+          "advised",
+          Object.class,
+          () -> ForEachTenant.advised(new Advised(), new ForEachTenant(STEPS)));
+    });
     List<Resource> jobs = new ArrayList<>(contexts.resources());
     for (Job job :
         List.of(
@@ -230,9 +229,8 @@ class WholeRunsTest {
     } catch (AssertionError failure) {
       List<String> halted =
           cluster.nodes().stream()
-              .filter(
-                  node ->
-                      String.valueOf(failure.getMessage()).startsWith(node + " would have halted"))
+              .filter(node ->
+                  String.valueOf(failure.getMessage()).startsWith(node + " would have halted"))
               .toList();
       if (halted.isEmpty()) {
         throw failure;
@@ -255,19 +253,17 @@ class WholeRunsTest {
     List<Instant> undone =
         new ArrayList<>(
             Stream.iterate(first.get(job), pending::isAfter, due -> due.plus(PERIOD)).toList());
-    steps.forEach(
-        (attempt, work) -> {
-          if (attempt.job().equals(job) && work.get() == STEPS) {
-            undone.remove(attempt.due());
-          }
-        });
+    steps.forEach((attempt, work) -> {
+      if (attempt.job().equals(job) && work.get() == STEPS) {
+        undone.remove(attempt.due());
+      }
+    });
 
     assertThat(undone)
         .as("the unfinished due times of %s, which lists %s", job, listed)
-        .allMatch(
-            due ->
-                listed.stream()
-                    .anyMatch(span -> !due.isBefore(span.first()) && !due.isAfter(span.last())))
+        .allMatch(due ->
+            listed.stream()
+                .anyMatch(span -> !due.isBefore(span.first()) && !due.isAfter(span.last())))
         .hasSizeLessThanOrEqualTo(listed.stream().mapToInt(span -> (int) span.count()).sum());
   }
 }

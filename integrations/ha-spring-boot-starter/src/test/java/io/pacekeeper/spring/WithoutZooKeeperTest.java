@@ -106,11 +106,10 @@ class WithoutZooKeeperTest {
   void theAnnotationRefusesANodeThatItCannotRedirect() {
     runner
         .withBean("own", HaNode.class, DisabledNode::new)
-        .withInitializer(
-            context ->
-                new TestNodeFactory()
-                    .createContextCustomizer(OfAUser.class, List.of())
-                    .customizeContext(context, null))
+        .withInitializer(context ->
+            new TestNodeFactory()
+                .createContextCustomizer(OfAUser.class, List.of())
+                .customizeContext(context, null))
         .run(context -> assertThat(context).getFailure().hasMessageContaining("the bean 'own'"));
   }
 
@@ -141,16 +140,14 @@ class WithoutZooKeeperTest {
         .withBean(
             DataSourceTransactionManager.class,
             () -> new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
-        .withInitializer(
-            context ->
-                new TestNodeFactory()
-                    .createContextCustomizer(OfAUser.class, List.of())
-                    .customizeContext(context, null))
-        .run(
-            context -> {
-              assertThat(context).hasNotFailed();
-              assertThat(inTransaction).succeedsWithin(WAIT).isEqualTo(true);
-            });
+        .withInitializer(context ->
+            new TestNodeFactory()
+                .createContextCustomizer(OfAUser.class, List.of())
+                .customizeContext(context, null))
+        .run(context -> {
+          assertThat(context).hasNotFailed();
+          assertThat(inTransaction).succeedsWithin(WAIT).isEqualTo(true);
+        });
   }
 
   @Test
@@ -160,20 +157,18 @@ class WithoutZooKeeperTest {
             "pacekeeper.cluster=shop",
             "pacekeeper.node=a",
             "pacekeeper.store=jdbc:postgresql://127.0.0.1:1/shop")
-        .run(
-            context ->
-                assertThat(context)
-                    .getFailure()
-                    .hasStackTraceContaining("add io.pacekeeper:ha-postgresql"));
+        .run(context ->
+            assertThat(context)
+                .getFailure()
+                .hasStackTraceContaining("add io.pacekeeper:ha-postgresql"));
   }
 
   @Test
   void onePropertyRunsTheServices() {
     runner
         .withPropertyValues("pacekeeper.standalone-folder=" + folder)
-        .run(
-            context ->
-                assertThat(context.getBean(HaNode.class).awaitActive("till", WAIT)).isTrue());
+        .run(context ->
+            assertThat(context.getBean(HaNode.class).awaitActive("till", WAIT)).isTrue());
     assertThat(folder).isNotEmptyDirectory();
   }
 
@@ -214,21 +209,20 @@ class WithoutZooKeeperTest {
     runner
         .withPropertyValues("pacekeeper.enabled=false")
         .withUserConfiguration(Controller.class)
-        .run(
-            context -> {
-              // Spring caches how it has resolved the first.
-              context.getBean(Controller.class);
-              Controller bean = context.getBean(Controller.class);
-              assertThat(bean.node).isSameAs(bean.field).isSameAs(bean.named);
-              assertThat(bean.node.isActive("till")).isFalse();
-              assertThat(bean.node.locate("till")).isEmpty();
-              assertThatThrownBy(() -> bean.admin.disable("till"))
-                  .hasMessageContaining("pacekeeper.enabled is false");
-              assertThat(bean.optional).isEmpty();
-              assertThat(bean.provider.getIfAvailable()).isNull();
-              assertThat(bean.notRequired).isNull();
-              assertThat(context).doesNotHaveBean(HaNode.class);
-            });
+        .run(context -> {
+          // Spring caches how it has resolved the first.
+          context.getBean(Controller.class);
+          Controller bean = context.getBean(Controller.class);
+          assertThat(bean.node).isSameAs(bean.field).isSameAs(bean.named);
+          assertThat(bean.node.isActive("till")).isFalse();
+          assertThat(bean.node.locate("till")).isEmpty();
+          assertThatThrownBy(() -> bean.admin.disable("till"))
+              .hasMessageContaining("pacekeeper.enabled is false");
+          assertThat(bean.optional).isEmpty();
+          assertThat(bean.provider.getIfAvailable()).isNull();
+          assertThat(bean.notRequired).isNull();
+          assertThat(context).doesNotHaveBean(HaNode.class);
+        });
   }
 
   @Test

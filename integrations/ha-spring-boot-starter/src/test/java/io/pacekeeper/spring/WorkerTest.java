@@ -65,14 +65,13 @@ class WorkerTest {
       Worker worker = run().getBean(Worker.class);
       Thread main = Thread.currentThread();
       Thread fault =
-          new Thread(
-              () -> {
-                await()
-                    .pollDelay(Duration.ofSeconds(1))
-                    .pollInSameThread()
-                    .until(() -> !main.isAlive());
-                worker.closed.completeExceptionally(new HaException("node1 ended by itself"));
-              });
+          new Thread(() -> {
+            await()
+                .pollDelay(Duration.ofSeconds(1))
+                .pollInSameThread()
+                .until(() -> !main.isAlive());
+            worker.closed.completeExceptionally(new HaException("node1 ended by itself"));
+          });
       fault.setDaemon(true);
       fault.start();
     }

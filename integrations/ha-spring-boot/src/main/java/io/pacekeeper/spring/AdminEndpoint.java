@@ -76,14 +76,13 @@ final class AdminEndpoint {
   /** Applies a change. With the parameter {@code wait}, it also waits for the result. */
   @WriteOperation
   public WebEndpointResponse<Object> apply(SecurityContext caller, Map<String, Object> parameters) {
-    return answer(
-        () -> {
-          AdminRequest request = new AdminRequest(parameters);
-          Duration timeout = request.duration("wait");
-          Change change = change(request, caller);
-          Change.Outcome outcome = timeout == null ? change.apply() : change.applyAndWait(timeout);
-          return Map.of("changed", outcome.changed(), "messages", outcome.messages());
-        });
+    return answer(() -> {
+      AdminRequest request = new AdminRequest(parameters);
+      Duration timeout = request.duration("wait");
+      Change change = change(request, caller);
+      Change.Outcome outcome = timeout == null ? change.apply() : change.applyAndWait(timeout);
+      return Map.of("changed", outcome.changed(), "messages", outcome.messages());
+    });
   }
 
   private Change change(AdminRequest request, SecurityContext caller) {

@@ -38,13 +38,12 @@ final class AdminRequest {
   private final List<String> known = new ArrayList<>();
 
   AdminRequest(Map<String, ?> given) {
-    given.forEach(
-        (name, value) -> {
-          if (!(value instanceof String text)) {
-            throw invalid("the parameter " + name + " must have exactly one value");
-          }
-          parameters.put(name, text);
-        });
+    given.forEach((name, value) -> {
+      if (!(value instanceof String text)) {
+        throw invalid("the parameter " + name + " must have exactly one value");
+      }
+      parameters.put(name, text);
+    });
   }
 
   /**

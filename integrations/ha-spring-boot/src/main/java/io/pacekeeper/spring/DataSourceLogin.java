@@ -117,11 +117,10 @@ final class DataSourceLogin {
   Optional<String> schema() {
     return read(pool(), "schema", "defaultSchema")
         .map(Object::toString)
-        .or(
-            () ->
-                url()
-                    .flatMap(url -> SCHEMA_IN_URL.matcher(url).results().findFirst())
-                    .map(found -> URLDecoder.decode(found.group(1), UTF_8)))
+        .or(() ->
+            url()
+                .flatMap(url -> SCHEMA_IN_URL.matcher(url).results().findFirst())
+                .map(found -> URLDecoder.decode(found.group(1), UTF_8)))
         .or(() -> Optional.ofNullable(propertiesWithoutLogin().get("currentSchema")));
   }
 

@@ -50,14 +50,13 @@ final class DataSourceWrappers {
     }
     return Optional.ofNullable(AopProxyUtils.getSingletonTarget(source))
         // Tomcat's pool hides its password, except in its poolProperties.
-        .or(
-            () ->
-                DataSourceLogin.read(
-                    source,
-                    "targetDataSource",
-                    "resolvedDefaultDataSource",
-                    "realDataSource",
-                    "poolProperties"))
+        .or(() ->
+            DataSourceLogin.read(
+                source,
+                "targetDataSource",
+                "resolvedDefaultDataSource",
+                "realDataSource",
+                "poolProperties"))
         .or(() -> unwrap(source));
   }
 

@@ -13,12 +13,11 @@ final class FirstJoin {
   private volatile boolean joined;
 
   FirstJoin(HaNode node) {
-    node.addListener(
-        event -> {
-          if (event instanceof ClusterEvent.Joined) {
-            joined = true;
-          }
-        });
+    node.addListener(event -> {
+      if (event instanceof ClusterEvent.Joined) {
+        joined = true;
+      }
+    });
     // An application that declares its own node may have joined with it.
     if (node.localStatus().state() == LocalStatus.State.ONLINE) {
       joined = true;

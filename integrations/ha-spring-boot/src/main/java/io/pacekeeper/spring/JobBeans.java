@@ -155,12 +155,11 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
       }
     } while (fetched.size() > before);
     SpringScheduling.requireNoTasksForJobs(factory);
-    found.forEach(
-        (name, bean) -> {
-          // A singleton is kept, because a deployment may wait for a run while the context closes.
-          boolean fixed = factory.isSingleton(name) && !bean.changesItsTarget();
-          add(bean, () -> fixed ? bean : fetch(name));
-        });
+    found.forEach((name, bean) -> {
+      // A singleton is kept, because a deployment may wait for a run while the context closes.
+      boolean fixed = factory.isSingleton(name) && !bean.changesItsTarget();
+      add(bean, () -> fixed ? bean : fetch(name));
+    });
     collected = true;
     seen.forEach(this::warnUnlessAdded);
     LazyBeans.forEachHidden(factory, this::createForItsJobs);
@@ -245,19 +244,18 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
                   ofATest && job.isExactlyOnce()
                       ? declared.exactlyOnce(false).repeatInterrupted(true)
                       : declared)
-          .ifPresent(
-              resource -> {
-                if (!resource.isTurnedOff()) {
-                  check(bean, type, method);
-                  notePool(resource.id(), job, type);
-                  if (job.isExactlyOnce()) {
-                    checkTransaction(job, type);
-                  } else if (TRANSACTIONS) {
-                    JobRollbacks.check(job, type, factory);
-                  }
-                }
-                factory.getBean(HaNode.class).add(resource);
-              });
+          .ifPresent(resource -> {
+            if (!resource.isTurnedOff()) {
+              check(bean, type, method);
+              notePool(resource.id(), job, type);
+              if (job.isExactlyOnce()) {
+                checkTransaction(job, type);
+              } else if (TRANSACTIONS) {
+                JobRollbacks.check(job, type, factory);
+              }
+            }
+            factory.getBean(HaNode.class).add(resource);
+          });
     }
   }
 

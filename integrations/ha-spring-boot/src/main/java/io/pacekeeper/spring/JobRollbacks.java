@@ -65,10 +65,9 @@ final class JobRollbacks implements TransactionAttributeSource {
   /** Returns the checked exceptions that a method declares, except {@code InterruptedException}. */
   private static List<Class<?>> foreseenBy(Method job) {
     return Stream.of(job.getExceptionTypes())
-        .filter(
-            thrown ->
-                Stream.of(RuntimeException.class, Error.class, InterruptedException.class)
-                    .noneMatch(other -> other.isAssignableFrom(thrown)))
+        .filter(thrown ->
+            Stream.of(RuntimeException.class, Error.class, InterruptedException.class)
+                .noneMatch(other -> other.isAssignableFrom(thrown)))
         .toList();
   }
 

@@ -39,20 +39,19 @@ final class LifecycleGuard implements SmartInitializingSingleton, Lifecycle, Pha
   @Override
   public void afterSingletonsInstantiated() {
     Map<String, Object> beans = lifecycles();
-    beans.forEach(
-        (name, bean) -> {
-          if (!resources.hasOwnMethods(ResourceBeans.typeOf(bean))) {
-            return;
-          }
-          if (startsByItself(bean)) {
-            refuse(bean, "as a SmartLifecycle", "let isAutoStartup() return false");
-          } else if (!(bean instanceof SmartLifecycle) && isNeeded(name, beans, new HashSet<>())) {
-            refuse(
-                bean,
-                "for a SmartLifecycle that depends on it",
-                "implement SmartLifecycle, and let isAutoStartup() return false");
-          }
-        });
+    beans.forEach((name, bean) -> {
+      if (!resources.hasOwnMethods(ResourceBeans.typeOf(bean))) {
+        return;
+      }
+      if (startsByItself(bean)) {
+        refuse(bean, "as a SmartLifecycle", "let isAutoStartup() return false");
+      } else if (!(bean instanceof SmartLifecycle) && isNeeded(name, beans, new HashSet<>())) {
+        refuse(
+            bean,
+            "for a SmartLifecycle that depends on it",
+            "implement SmartLifecycle, and let isAutoStartup() return false");
+      }
+    });
   }
 
   /** Only {@code start()} of the context calls this, and before it starts any other bean. */

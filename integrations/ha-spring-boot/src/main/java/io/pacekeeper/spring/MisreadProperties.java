@@ -63,39 +63,34 @@ final class MisreadProperties {
             .map(name -> ConfigurationPropertyName.of("pacekeeper." + name));
     Stream<ConfigurationPropertyName> ofResources =
         StreamSupport.stream(ConfigurationPropertySources.get(environment).spliterator(), false)
-            .flatMap(
-                source ->
-                    source instanceof IterableConfigurationPropertySource names
-                        ? names.stream()
-                        : Stream.empty())
+            .flatMap(source ->
+                source instanceof IterableConfigurationPropertySource names
+                    ? names.stream()
+                    : Stream.empty())
             .filter(ConfigurationPropertyName.of(AdaptedResources.PROPERTY)::isAncestorOf)
             .filter(name -> name.getLastElement(Form.UNIFORM).endsWith("timeout"));
     Binder settings = Binder.get(environment);
     return Stream.concat(ofTheNode, ofResources)
-        .flatMap(
-            key ->
-                Stream.of(settings.bind(key, Bindable.of(String.class)).orElseGet(() -> "").strip())
-                    .filter(FEW_MILLISECONDS.asMatchPredicate())
-                    .map(
-                        number ->
-                            "%1$s=%2$s means %2$s milliseconds: to keep that, write %2$sms, or if you meant seconds, write %2$ss"
-                                .formatted(key, number)));
+        .flatMap(key ->
+            Stream.of(settings.bind(key, Bindable.of(String.class)).orElseGet(() -> "").strip())
+                .filter(FEW_MILLISECONDS.asMatchPredicate())
+                .map(number ->
+                    "%1$s=%2$s means %2$s milliseconds: to keep that, write %2$sms, or if you meant seconds, write %2$ss"
+                        .formatted(key, number)));
   }
 
   private static Stream<String> changedKeys(ConfigurableEnvironment environment) {
     return environment.getPropertySources().stream()
-        .flatMap(
-            source ->
-                source instanceof EnumerablePropertySource<?> names
-                    ? Stream.of(names.getPropertyNames())
-                    : Stream.empty())
+        .flatMap(source ->
+            source instanceof EnumerablePropertySource<?> names
+                ? Stream.of(names.getPropertyNames())
+                : Stream.empty())
         .map(PLAIN_KEY::matcher)
         .filter(Matcher::matches)
         .filter(key -> DROPPED.matcher(key.group(2)).find())
-        .map(
-            key ->
-                "Spring reads the key %2$s of %1$s as %3$s: to keep all its characters, write %1$s[%2$s], or in YAML \"[%2$s]\""
-                    .formatted(
-                        key.group(1), key.group(2), DROPPED.matcher(key.group(2)).replaceAll("")));
+        .map(key ->
+            "Spring reads the key %2$s of %1$s as %3$s: to keep all its characters, write %1$s[%2$s], or in YAML \"[%2$s]\""
+                .formatted(
+                    key.group(1), key.group(2), DROPPED.matcher(key.group(2)).replaceAll("")));
   }
 }

@@ -71,18 +71,16 @@ final class NodeHealth {
         cluster.isPresent()
             ? cluster.get().diagnosis()
             : node.connectionProblem()
-                .map(
-                    problem ->
-                        new Diagnosis(
-                            node.name() + " cannot use the store, because " + problem,
-                            null,
-                            "Check the store and the way to it; without peers, this node stops its services before its lease ends"));
+                .map(problem ->
+                    new Diagnosis(
+                        node.name() + " cannot use the store, because " + problem,
+                        null,
+                        "Check the store and the way to it; without peers, this node stops its services before its lease ends"));
     Map<String, Object> result = new LinkedHashMap<>();
-    found.ifPresent(
-        one -> {
-          result.put("cause", one.causeText(ZoneId.systemDefault()));
-          result.put("remedy", one.remedyText());
-        });
+    found.ifPresent(one -> {
+      result.put("cause", one.causeText(ZoneId.systemDefault()));
+      result.put("remedy", one.remedyText());
+    });
     return result;
   }
 
@@ -92,12 +90,11 @@ final class NodeHealth {
     Map<String, String> active = new TreeMap<>();
     local
         .resources()
-        .forEach(
-            (id, resource) -> {
-              if (resource.role() != null) {
-                active.put(id, resource.role().name());
-              }
-            });
+        .forEach((id, resource) -> {
+          if (resource.role() != null) {
+            active.put(id, resource.role().name());
+          }
+        });
     Map<String, Object> details = new TreeMap<>();
     details.put("cluster", local.cluster());
     details.put("node", local.node());

@@ -170,7 +170,10 @@ class PacekeeperAutoConfiguration {
   /** Cancels the statements of runs. */
   @Configuration(proxyBeanMethods = false)
   @ConditionalOnClass(
-      name = {"org.springframework.jdbc.datasource.ConnectionHolder", "org.postgresql.PGConnection"})
+      name = {
+        "org.springframework.jdbc.datasource.ConnectionHolder",
+        "org.postgresql.PGConnection"
+      })
   static class Statements {
     /** Static, because Spring creates it before all other beans. */
     @Bean

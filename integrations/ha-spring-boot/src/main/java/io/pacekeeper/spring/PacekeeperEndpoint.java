@@ -121,12 +121,11 @@ final class PacekeeperEndpoint {
     return status.resources().stream()
         .filter(resource -> resource.id().equals(id))
         .findFirst()
-        .flatMap(
-            resource ->
-                node.admin().checkpoints(id).stream()
-                    .filter(saved -> saved.problem() != null || JobStatus.isIn(saved.values()))
-                    .findFirst()
-                    .map(saved -> JobHistory.of(resource, saved, status)));
+        .flatMap(resource ->
+            node.admin().checkpoints(id).stream()
+                .filter(saved -> saved.problem() != null || JobStatus.isIn(saved.values()))
+                .findFirst()
+                .map(saved -> JobHistory.of(resource, saved, status)));
   }
 
   /** Has the node join its cluster again, as soon as it has left. Returns at once. */

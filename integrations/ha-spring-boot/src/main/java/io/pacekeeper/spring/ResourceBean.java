@@ -64,12 +64,11 @@ final class ResourceBean {
   /** Has the cluster restart the resource if it is active on an object that Spring destroys. */
   @SuppressWarnings("ReferenceEquality") // It must be the same object.
   void destroying(Object object) {
-    active.forEach(
-        (calls, activation) -> {
-          if (calls.bean.target() == object) {
-            activation.failed("Spring has destroyed the bean");
-          }
-        });
+    active.forEach((calls, activation) -> {
+      if (calls.bean.target() == object) {
+        activation.failed("Spring has destroyed the bean");
+      }
+    });
   }
 
   private final class Calls implements MethodCalls {

@@ -192,12 +192,11 @@ final class ResourceBeans implements DestructionAwareBeanPostProcessor {
             warnUnlessAdded(type);
           }
         });
-    resourceTypes.forEach(
-        (type, resource) -> {
-          if (resource) {
-            warnUnlessAdded(type);
-          }
-        });
+    resourceTypes.forEach((type, resource) -> {
+      if (resource) {
+        warnUnlessAdded(type);
+      }
+    });
     warnOfTheParent();
     return Stream.concat(beans.stream().map(ResourceBean::resource), adapted.stream()).toList();
   }

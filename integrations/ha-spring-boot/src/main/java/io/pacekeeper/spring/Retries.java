@@ -150,12 +150,11 @@ final class Retries {
     }
     if (result instanceof CompletionStage<?> stage) {
       var _ =
-          stage.whenComplete(
-              (value, failure) -> {
-                if (toldToEnd.getAsBoolean()) {
-                  over.complete(true);
-                }
-              });
+          stage.whenComplete((value, failure) -> {
+            if (toldToEnd.getAsBoolean()) {
+              over.complete(true);
+            }
+          });
     }
     return result;
   }

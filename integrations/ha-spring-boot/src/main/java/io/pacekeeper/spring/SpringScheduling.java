@@ -86,14 +86,13 @@ final class SpringScheduling implements BeanFactoryPostProcessor {
       if (!schedulesOf(job, type).isEmpty()) {
         factory
             .getBeansOfType(ScheduledTaskHolder.class, false, false)
-            .forEach(
-                (name, holder) -> {
-                  if (runs(holder, job, type)) {
-                    throw new IllegalArgumentException(
-                        "%s has @HaJob, but the bean %s would run it on every instance of the application: replace that bean with @EnableScheduling, or move the schedule into @HaJob"
-                            .formatted(job, name));
-                  }
-                });
+            .forEach((name, holder) -> {
+              if (runs(holder, job, type)) {
+                throw new IllegalArgumentException(
+                    "%s has @HaJob, but the bean %s would run it on every instance of the application: replace that bean with @EnableScheduling, or move the schedule into @HaJob"
+                        .formatted(job, name));
+              }
+            });
       }
     }
   }

@@ -64,12 +64,11 @@ final class TestNode implements NodeBuilderCustomizer {
       return;
     }
     // A test may cause further elections.
-    given.listener(
-        event -> {
-          if (event instanceof ClusterEvent.DcElected elected) {
-            HIGHEST_TERM.accumulateAndGet(elected.term(), Math::max);
-          }
-        });
+    given.listener(event -> {
+      if (event instanceof ClusterEvent.DcElected elected) {
+        HIGHEST_TERM.accumulateAndGet(elected.term(), Math::max);
+      }
+    });
   }
 
   /** Starts the node of this context, which Spring has created or resumed. */
@@ -84,18 +83,17 @@ final class TestNode implements NodeBuilderCustomizer {
       if (OPEN.put(node, this) == null) {
         var _ = node.whenClosed().whenComplete((nothing, failure) -> OPEN.remove(node));
       }
-      OPEN.forEach(
-          (other, state) -> {
-            if (!state.place.equals(place)) {
-              return;
-            }
-            state.overtakenBy = Thread.currentThread();
-            if (state.idle || state == this) {
-              // It ends within the node's timeouts. The failure of another is not that of this
-              // test.
-              other.leave().exceptionally(failure -> null).toCompletableFuture().join();
-            }
-          });
+      OPEN.forEach((other, state) -> {
+        if (!state.place.equals(place)) {
+          return;
+        }
+        state.overtakenBy = Thread.currentThread();
+        if (state.idle || state == this) {
+          // It ends within the node's timeouts. The failure of another is not that of this
+          // test.
+          other.leave().exceptionally(failure -> null).toCompletableFuture().join();
+        }
+      });
       if (ownCluster) {
         startWithLargestTokens(node, built);
       } else {

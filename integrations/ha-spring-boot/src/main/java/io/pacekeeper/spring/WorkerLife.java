@@ -51,12 +51,11 @@ final class WorkerLife implements SynchronousListener<ApplicationStartedEvent>, 
     }
     var _ =
         node.whenClosed()
-            .whenComplete(
-                (nothing, failure) -> {
-                  if (failure != null) {
-                    end.complete(failure);
-                  }
-                });
+            .whenComplete((nothing, failure) -> {
+              if (failure != null) {
+                end.complete(failure);
+              }
+            });
     Thread thread = new Thread(this::live, "pacekeeper-keep-alive");
     thread.setDaemon(false);
     thread.start();

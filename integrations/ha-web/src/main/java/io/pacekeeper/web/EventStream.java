@@ -56,12 +56,11 @@ record EventStream(ClusterFeed feed, Session session, PageSettings settings) {
     ObjectNode parts = event.putObject("parts");
     if (sent.number() != next.number()) {
       next.parts()
-          .forEach(
-              (key, json) -> {
-                if (!json.equals(sent.parts().get(key))) {
-                  parts.putRawValue(key, new RawValue(json));
-                }
-              });
+          .forEach((key, json) -> {
+            if (!json.equals(sent.parts().get(key))) {
+              parts.putRawValue(key, new RawValue(json));
+            }
+          });
       Sets.difference(sent.parts().keySet(), next.parts().keySet()).forEach(parts::putNull);
     }
     return event;

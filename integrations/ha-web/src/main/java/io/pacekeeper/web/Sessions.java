@@ -94,12 +94,11 @@ final class Sessions {
 
   /** Forgets the sessions that are over, and returns the others. */
   List<Session> current() {
-    sessions.forEach(
-        (token, session) -> {
-          if (session.isOver(settings) && sessions.remove(token, session)) {
-            session.end();
-          }
-        });
+    sessions.forEach((token, session) -> {
+      if (session.isOver(settings) && sessions.remove(token, session)) {
+        session.end();
+      }
+    });
     return List.copyOf(sessions.values());
   }
 

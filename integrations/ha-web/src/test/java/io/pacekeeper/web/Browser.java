@@ -89,13 +89,12 @@ final class Browser implements AutoCloseable {
   }
 
   void click(String selector) {
-    eventually(
-        () -> {
-          WebElement control = find(selector + ":enabled:not([aria-disabled=true])");
-          // The driver does not scroll to a control that a banner covers.
-          driver.executeScript("arguments[0].scrollIntoView({block: 'nearest'})", control);
-          control.click();
-        });
+    eventually(() -> {
+      WebElement control = find(selector + ":enabled:not([aria-disabled=true])");
+      // The driver does not scroll to a control that a banner covers.
+      driver.executeScript("arguments[0].scrollIntoView({block: 'nearest'})", control);
+      control.click();
+    });
   }
 
   void focus(String selector) {

@@ -568,10 +568,9 @@ class BrowserTest {
     browser.sees("#health", "Failed: No node has reached the store since");
     browser.sees("#summary", "can reach ZooKeeper", "0 of 3 online", "node2 is unclean, since");
     assertThat(shop.admin.status().nodes())
-        .allSatisfy(
-            node ->
-                assertThat(node.details().awaySince())
-                    .isBetween(cut.minusSeconds(4), cut.plusSeconds(1)));
+        .allSatisfy(node ->
+            assertThat(node.details().awaySince())
+                .isBetween(cut.minusSeconds(4), cut.plusSeconds(1)));
     photograph("cut-off");
   }
 

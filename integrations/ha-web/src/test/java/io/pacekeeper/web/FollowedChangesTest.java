@@ -125,11 +125,10 @@ class FollowedChangesTest {
 
     await()
         .atMost(WAIT)
-        .untilAsserted(
-            () ->
-                assertThat(change(new Session("ann", shop.admin, true), request).preview().claims())
-                    .extracting(PageChange.ShownClaim::owner)
-                    .containsExactly("eve"));
+        .untilAsserted(() ->
+            assertThat(change(new Session("ann", shop.admin, true), request).preview().claims())
+                .extracting(PageChange.ShownClaim::owner)
+                .containsExactly("eve"));
   }
 
   @Test

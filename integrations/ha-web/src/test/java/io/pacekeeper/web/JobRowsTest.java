@@ -95,10 +95,9 @@ class JobRowsTest {
 
   @Test
   void aCleanupEndsTheCountOfFailures() {
-    add(
-        run -> {
-          throw new IOException("no disk");
-        });
+    add(run -> {
+      throw new IOException("no disk");
+    });
     browser.sees(ROW, "Failures in a row: 1");
 
     browser.click("#remedy [title$='drop its open due times?']");

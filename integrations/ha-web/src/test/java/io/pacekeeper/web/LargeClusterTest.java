@@ -54,12 +54,12 @@ class LargeClusterTest {
   /** Notes when each change of the grid was painted. */
   private static final String STOPWATCH =
       """
-   window.painted = [];
-   new MutationObserver(() => {
-     const head = document.querySelector('#grid thead')?.textContent;
-     if (head) requestAnimationFrame(() => setTimeout(() => painted.push({ at: Date.now(), standby: head.includes('standby') })));
-   }).observe(document, { childList: true, subtree: true });
-   """;
+      window.painted = [];
+      new MutationObserver(() => {
+        const head = document.querySelector('#grid thead')?.textContent;
+        if (head) requestAnimationFrame(() => setTimeout(() => painted.push({ at: Date.now(), standby: head.includes('standby') })));
+      }).observe(document, { childList: true, subtree: true });
+      """;
 
   @Test
   void itIsShownQuicklyAndReadOnceForAllViewers(@TempDir Path folder) throws Exception {

@@ -43,17 +43,16 @@ class ManyShardsOnAPhoneTest {
   private void awaitShardsOnNode1() {
     await()
         .atMost(WAIT)
-        .until(
-            () -> {
-              ClusterStatus status = shop.admin.status();
-              return status.health() == ClusterStatus.Health.HEALTHY
-                  && status.resources().stream()
-                          .filter(one -> one.id().startsWith("accounts:"))
-                          .flatMap(one -> one.active().stream())
-                          .filter(one -> one.node().equals("node1"))
-                          .count()
-                      >= 66;
-            });
+        .until(() -> {
+          ClusterStatus status = shop.admin.status();
+          return status.health() == ClusterStatus.Health.HEALTHY
+              && status.resources().stream()
+                      .filter(one -> one.id().startsWith("accounts:"))
+                      .flatMap(one -> one.active().stream())
+                      .filter(one -> one.node().equals("node1"))
+                      .count()
+                  >= 66;
+        });
   }
 
   @Test

@@ -55,11 +55,10 @@ final class Shop implements AutoCloseable {
     grant(AccessDocument.Role.OPERATOR, "ann");
     grant(AccessDocument.Role.OBSERVER, "bob");
     await()
-        .until(
-            () ->
-                node("node3").isActive("mailer")
-                    && node("node2").isActive("billing")
-                    && admin.status().health() == ClusterStatus.Health.HEALTHY);
+        .until(() ->
+            node("node3").isActive("mailer")
+                && node("node2").isActive("billing")
+                && admin.status().health() == ClusterStatus.Health.HEALTHY);
   }
 
   static String password(String user) {

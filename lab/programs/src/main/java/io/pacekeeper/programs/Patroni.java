@@ -92,10 +92,9 @@ public final class Patroni implements AutoCloseable {
         .atMost(TIMEOUT)
         .during(Duration.ofSeconds(5))
         .ignoreExceptions()
-        .until(
-            () ->
-                PostgresServer.query(url(), "select state from pg_stat_replication")
-                    .contains("streaming"));
+        .until(() ->
+            PostgresServer.query(url(), "select state from pg_stat_replication")
+                .contains("streaming"));
   }
 
   /** Runs {@code patronictl switchover}, and waits until the old primary follows the new one. */

@@ -38,7 +38,8 @@ final class PostgresProcess implements AutoCloseable {
       kill -$0 %1 2>/dev/null
       for _ in {1..1500}; do [ -n "$(jobs -pr)" ] || break; sleep 0.1; done
       kill -KILL %1 2>/dev/null
-      wait $!""";
+      wait $!\
+      """;
 
   final int port = Ports.reserve();
   final Path folder = Files.createTempDirectory("pacekeeper-postgres");

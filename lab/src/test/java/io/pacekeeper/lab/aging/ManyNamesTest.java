@@ -280,15 +280,14 @@ class ManyNamesTest {
 
   private void awaitJoinInHistory(int number) {
     SOON.alias("the join of pod" + number + " in the history")
-        .until(
-            () -> {
-              for (ClusterHistory.Event event : history()) {
-                if (event.text().startsWith(event.node() + " is online")) {
-                  joinsInHistory.add(event.node());
-                }
-              }
-              return number < 1 || joinsInHistory.contains("pod" + number);
-            });
+        .until(() -> {
+          for (ClusterHistory.Event event : history()) {
+            if (event.text().startsWith(event.node() + " is online")) {
+              joinsInHistory.add(event.node());
+            }
+          }
+          return number < 1 || joinsInHistory.contains("pod" + number);
+        });
   }
 
   private List<ClusterHistory.Event> history() {
@@ -301,16 +300,15 @@ class ManyNamesTest {
     for (int number = pods - HISTORY_LAG; number <= pods; number++) {
       awaitJoinInHistory(number);
     }
-    SOON.untilAsserted(
-        () -> {
-          assertThat(history())
-              .as("a new failure of the flapping service")
-              .anyMatch(event -> event.kind().equals("failure") && event.at().isAfter(now));
-          assertThat(bystanders.get(0).output()).contains("chore ran");
-          assertThat(bystanders.get(1).output()).contains("pod" + pods);
-          lookAtPage();
-          assertThat(shownOnPage).contains("\"pod" + pods + "\"");
-        });
+    SOON.untilAsserted(() -> {
+      assertThat(history())
+          .as("a new failure of the flapping service")
+          .anyMatch(event -> event.kind().equals("failure") && event.at().isAfter(now));
+      assertThat(bystanders.get(0).output()).contains("chore ran");
+      assertThat(bystanders.get(1).output()).contains("pod" + pods);
+      lookAtPage();
+      assertThat(shownOnPage).contains("\"pod" + pods + "\"");
+    });
   }
 
   /** The cluster keeps the checkpoints of removed jobs until it has 5,000, or they are reset. */
@@ -332,13 +330,12 @@ class ManyNamesTest {
     // The DC deletes a lease 10 to 20 s after its end.
     SOON.during(Duration.ofSeconds(3))
         .pollInterval(Duration.ofMillis(250))
-        .untilAsserted(
-            () -> {
-              assertThat(admin.status().nodes()).hasSize(2);
-              assertThat(admin.documents())
-                  .filteredOn(stored -> stored.key().kind() == Kind.LEASE)
-                  .hasSizeLessThanOrEqualTo(LEASES);
-            });
+        .untilAsserted(() -> {
+          assertThat(admin.status().nodes()).hasSize(2);
+          assertThat(admin.documents())
+              .filteredOn(stored -> stored.key().kind() == Kind.LEASE)
+              .hasSizeLessThanOrEqualTo(LEASES);
+        });
     assertThat(browser.send(get("jobs"), BodyHandlers.ofString()).body()).contains("job" + pods);
     for (BystanderJvm bystander : bystanders) {
       bystander.prepareCount(pods);

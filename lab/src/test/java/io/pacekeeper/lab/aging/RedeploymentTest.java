@@ -60,17 +60,16 @@ class RedeploymentTest {
       await()
           .atMost(Duration.ofSeconds(40))
           .pollInterval(Duration.ofSeconds(1))
-          .untilAsserted(
-              () -> {
-                System.gc();
-                assertThat(
-                        loaders.stream()
-                            .map(WeakReference::get)
-                            .filter(Objects::nonNull)
-                            .map(ClassLoader::getName))
-                    .as("the class loaders, beside %s", Thread.getAllStackTraces().keySet())
-                    .isEmpty();
-              });
+          .untilAsserted(() -> {
+            System.gc();
+            assertThat(
+                    loaders.stream()
+                        .map(WeakReference::get)
+                        .filter(Objects::nonNull)
+                        .map(ClassLoader::getName))
+                .as("the class loaders, beside %s", Thread.getAllStackTraces().keySet())
+                .isEmpty();
+          });
     }
 
     private static WeakReference<ClassLoader> deploy(String name, String address, String server)

@@ -170,11 +170,10 @@ public final class LabApplication {
                 .map(LabJob::id)
                 .filter(id -> status.warnings().toString().contains("pk job history " + id)))
         .distinct()
-        .forEach(
-            id -> {
-              recorder.note(Kind.CLEANUP, id);
-              node.admin().cleanup(id).apply();
-            });
+        .forEach(id -> {
+          recorder.note(Kind.CLEANUP, id);
+          node.admin().cleanup(id).apply();
+        });
   }
 
   private void measure() {

@@ -42,13 +42,12 @@ public final class PowerSwitch implements FencingDevice {
     ProcessHandle.of(Long.parseLong(Files.readString(outlet(target.node()))))
         // The id of a JVM that has ended may be a stranger's by now.
         .filter(jvm -> jvm.parent().equals(ProcessHandle.current().parent()))
-        .ifPresent(
-            jvm -> {
-              recorder.note(Kind.SWITCHED_OFF, target.node());
-              jvm.descendants().forEach(ProcessHandle::destroyForcibly);
-              jvm.destroyForcibly();
-              jvm.onExit().orTimeout(target.timeout().toMillis(), TimeUnit.MILLISECONDS).join();
-            });
+        .ifPresent(jvm -> {
+          recorder.note(Kind.SWITCHED_OFF, target.node());
+          jvm.descendants().forEach(ProcessHandle::destroyForcibly);
+          jvm.destroyForcibly();
+          jvm.onExit().orTimeout(target.timeout().toMillis(), TimeUnit.MILLISECONDS).join();
+        });
     return FencingResult.succeeded();
   }
 }

@@ -66,9 +66,8 @@ record AccountCheck(History history, Audit audit, LabJob job) {
         .takeWhile(fact -> fact.kind() != Kind.CLEANUP)
         .filter(fact -> fact.kind() == Kind.ABANDONED && fact.value() > 0)
         .findFirst()
-        .ifPresent(
-            fact ->
-                audit.violated("a job that owes each run has skipped or dropped some: " + fact));
+        .ifPresent(fact ->
+            audit.violated("a job that owes each run has skipped or dropped some: " + fact));
   }
 
   private void check(Fact account, long first) {

@@ -34,9 +34,8 @@ record OrderCheck(History history, Audit audit) {
     long readyUntil =
         history.facts(Kind.READY, first).stream()
             .filter(ready -> ready.nanos() < dependent.from())
-            .flatMap(
-                ready ->
-                    history.activations(first).stream().filter(it -> it.token() == ready.token()))
+            .flatMap(ready ->
+                history.activations(first).stream().filter(it -> it.token() == ready.token()))
             .mapToLong(Activation::to)
             .max()
             .orElse(Long.MIN_VALUE);

@@ -86,13 +86,9 @@ record RunCheck(History history, Audit audit, LabJob job) {
               .filter(end -> end.text().equals(began.text()))
               .filter(end -> began.nanos() <= end.nanos() && end.nanos() <= death)
               .findFirst()
-              .map(
-                  end ->
-                      new Run(
-                          began,
-                          end.nanos(),
-                          end.kind() == Kind.RETURNED,
-                          end.kind() == Kind.THREW))
+              .map(end ->
+                  new Run(
+                      began, end.nanos(), end.kind() == Kind.RETURNED, end.kind() == Kind.THREW))
               .orElseGet(() -> new Run(began, death, false, false)));
     }
     return runs;

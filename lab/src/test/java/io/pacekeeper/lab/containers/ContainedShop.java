@@ -53,12 +53,11 @@ final class ContainedShop {
         Job.fixedRate("report", Duration.ofDays(1), run -> work(run.activation(), RUN, note))
             .build());
     HaNode node = builder.join();
-    background(
-        () -> {
-          if (node.awaitActive("report", ofMinutes(20))) {
-            note.accept(JOB);
-          }
-        });
+    background(() -> {
+      if (node.awaitActive("report", ofMinutes(20))) {
+        note.accept(JOB);
+      }
+    });
     return node;
   }
 
@@ -76,14 +75,13 @@ final class ContainedShop {
 
   private static Thread background(Task task) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                task.run();
-              } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-              }
-            });
+        new Thread(() -> {
+          try {
+            task.run();
+          } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+          }
+        });
     thread.setDaemon(true);
     thread.start();
     return thread;

@@ -164,13 +164,12 @@ class ContainerFailoverTest {
                 : Container.command(row.layout(), volume);
         starts.acquire();
         trials.add(
-            threads.submit(
-                () -> {
-                  try (Trial trial = new Trial(store, row.name(), command, own)) {
-                    run(row, trial);
-                  }
-                  return row;
-                }));
+            threads.submit(() -> {
+              try (Trial trial = new Trial(store, row.name(), command, own)) {
+                run(row, trial);
+              }
+              return row;
+            }));
       }
       for (Future<?> trial : trials) {
         trial.get();

@@ -32,14 +32,13 @@ enum Layout {
   /** Returns the words before {@code java}. */
   List<String> command() {
     return programs.stream()
-        .flatMap(
-            program ->
-                switch (program) {
-                  case "tini" -> Stream.of("tini", "--");
-                  // Some shells replace themselves with a single command, which is another layout.
-                  case "sh" -> Stream.of("sh", "-c", "\"$@\"; exit $?", "sh");
-                  default -> Stream.of(SCRIPT.toString(), "--");
-                })
+        .flatMap(program ->
+            switch (program) {
+              case "tini" -> Stream.of("tini", "--");
+              // Some shells replace themselves with a single command, which is another layout.
+              case "sh" -> Stream.of("sh", "-c", "\"$@\"; exit $?", "sh");
+              default -> Stream.of(SCRIPT.toString(), "--");
+            })
         .toList();
   }
 }

@@ -45,11 +45,10 @@ interface Candidate extends AutoCloseable {
   /** Takes part until its input ends. */
   static void main(String[] args) throws Exception {
     try (Candidate candidate = Release.valueOf(args[0]).start(args[1], args[2], Path.of(args[3]))) {
-      candidate.pollWhileSelected(
-          () -> {
-            System.out.println("it polls");
-            new CountDownLatch(1).await();
-          });
+      candidate.pollWhileSelected(() -> {
+        System.out.println("it polls");
+        new CountDownLatch(1).await();
+      });
       System.out.println("it is ready");
       System.in.readAllBytes();
     }

@@ -88,15 +88,14 @@ class CuratorPageTest {
       SOON.until(() -> Work.journal(folder).equals(List.of("node1")));
       SOON.until(() -> first.output().contains("it polls"));
       try (Candidate second = release.start(servers, "node2", folder)) {
-        second.pollWhileSelected(
-            () -> {
-              polls.release();
-              try {
-                new CountDownLatch(1).await();
-              } finally {
-                interrupted.countDown();
-              }
-            });
+        second.pollWhileSelected(() -> {
+          polls.release();
+          try {
+            new CountDownLatch(1).await();
+          } finally {
+            interrupted.countDown();
+          }
+        });
         assertThat(second.awaitLead(1)).isFalse();
         assertThat(second.leads()).isFalse();
         assertThat(second.leader()).isEqualTo("node1");

@@ -161,10 +161,8 @@ class EveryKindTest {
                 .flatMap(type -> Stream.of(type.getMethods()))
                 .filter(method -> List.of(method.getParameterTypes()).contains(String.class))
                 .map(Method::getName)
-                .filter(
-                    name ->
-                        !name.matches(
-                            "(?i)as|attribute|.*(standby|nodeMaintenance|ticket|property)")))
+                .filter(name ->
+                    !name.matches("(?i)as|attribute|.*(standby|nodeMaintenance|ticket|property)")))
         .hasSameElementsAs(ofResources);
   }
 

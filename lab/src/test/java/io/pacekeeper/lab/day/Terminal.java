@@ -72,7 +72,8 @@ final class Terminal implements AutoCloseable {
           echo "kill: $pid does not run in this terminal" >&2
           status=1
         done
-        exit $status""");
+        exit $status\
+        """);
     // Another build on this machine may have nodes of the same names.
     program(
         "pkill",
@@ -81,7 +82,8 @@ final class Terminal implements AutoCloseable {
         for pid in $(pgrep "${@:2}"); do
           if [[ " $DAY_RUNNING " == *" $pid "* ]]; then kill "$1" "$pid"; status=0; fi
         done
-        exit $status""");
+        exit $status\
+        """);
   }
 
   static String java(int megabytes) {

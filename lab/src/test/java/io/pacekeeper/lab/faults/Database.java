@@ -136,9 +136,8 @@ final class Database implements Store {
   public long storedBytes() {
     return sql("select tablename from pg_tables where schemaname = 'pacekeeper'")
         .lines()
-        .map(
-            table ->
-                sql("select coalesce(sum(pg_column_size(t.*)), 0) from pacekeeper." + table + " t"))
+        .map(table ->
+            sql("select coalesce(sum(pg_column_size(t.*)), 0) from pacekeeper." + table + " t"))
         .mapToLong(Long::parseLong)
         .sum();
   }

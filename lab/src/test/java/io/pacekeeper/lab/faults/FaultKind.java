@@ -120,10 +120,9 @@ enum FaultKind {
     return Arrays.stream(values())
         .filter(kind -> kind.label().equals(label))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no fault '%s': take some of %s"
-                        .formatted(label, Arrays.stream(values()).map(FaultKind::label).toList())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no fault '%s': take some of %s"
+                    .formatted(label, Arrays.stream(values()).map(FaultKind::label).toList())));
   }
 }

@@ -126,13 +126,12 @@ final class Inspection {
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(500))
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () -> {
-              List<String> silent = new ArrayList<>(names);
-              facts.latest(kind, subject, asked).forEach(answer -> silent.remove(answer.node()));
-              silent.forEach(name -> nodes.life(name).tell(command));
-              return silent.isEmpty();
-            });
+        .until(() -> {
+          List<String> silent = new ArrayList<>(names);
+          facts.latest(kind, subject, asked).forEach(answer -> silent.remove(answer.node()));
+          silent.forEach(name -> nodes.life(name).tell(command));
+          return silent.isEmpty();
+        });
   }
 
   /** Is called before the lab ends its nodes. */

@@ -59,19 +59,17 @@ record LabReport(List<String> violations, String text) {
       }
       if (step.step().faults().size() == 1) {
         step.notShown()
-            .forEach(
-                words ->
-                    violations.add(
-                        format("step %d: not seen in effect: %s", step.step().number(), words)));
+            .forEach(words ->
+                violations.add(
+                    format("step %d: not seen in effect: %s", step.step().number(), words)));
       }
     }
     violations.addAll(frozen(options.lease(), journal, proven, evidence));
     List<Happened> outages =
         journal.steps().stream()
-            .filter(
-                step ->
-                    step.step().faults().stream()
-                        .allMatch(fault -> fault.kind().domain() == FaultKind.Domain.OUTAGE))
+            .filter(step ->
+                step.step().faults().stream()
+                    .allMatch(fault -> fault.kind().domain() == FaultKind.Domain.OUTAGE))
             .toList();
     if (!outages.isEmpty()
         && outages.stream().allMatch(step -> journal.timesOnPromises(step) == 0)) {
@@ -179,24 +177,23 @@ record LabReport(List<String> violations, String text) {
     text.append("| fault | times | seen in effect | longest time without service, each time |");
     text.append(
         " active once again after healing, at most | times on promises |\n|---|---|---|---|---|---|\n");
-    byKind.forEach(
-        (kind, steps) -> {
-          List<String> times =
-              steps.stream()
-                  .map(step -> without.getOrDefault(step.step().number(), 0.0))
-                  .sorted(Comparator.naturalOrder())
-                  .map(seconds -> format("%.2f", seconds))
-                  .toList();
-          text.append(
-              format(
-                  "| %s | %d | %d | %s s | %.1f s | %d |\n",
-                  kind,
-                  steps.size(),
-                  steps.stream().filter(step -> step.notShown().isEmpty()).count(),
-                  String.join(" ", times),
-                  steps.stream().mapToDouble(Happened::activeAfterSeconds).max().orElse(0),
-                  steps.stream().mapToLong(journal::timesOnPromises).sum()));
-        });
+    byKind.forEach((kind, steps) -> {
+      List<String> times =
+          steps.stream()
+              .map(step -> without.getOrDefault(step.step().number(), 0.0))
+              .sorted(Comparator.naturalOrder())
+              .map(seconds -> format("%.2f", seconds))
+              .toList();
+      text.append(
+          format(
+              "| %s | %d | %d | %s s | %.1f s | %d |\n",
+              kind,
+              steps.size(),
+              steps.stream().filter(step -> step.notShown().isEmpty()).count(),
+              String.join(" ", times),
+              steps.stream().mapToDouble(Happened::activeAfterSeconds).max().orElse(0),
+              steps.stream().mapToLong(journal::timesOnPromises).sum()));
+    });
   }
 
   /** Counts those in pairs, too, which the table does not name. */
@@ -244,20 +241,17 @@ record LabReport(List<String> violations, String text) {
             STALLED_SECONDS,
             journal.steps().stream()
                 .filter(step -> step.stallSeconds() >= STALLED_SECONDS)
-                .filter(
-                    step ->
-                        step.activeAfterSeconds() > Schedule.seconds(options.bound(step.step())))
+                .filter(step ->
+                    step.activeAfterSeconds() > Schedule.seconds(options.bound(step.step())))
                 .count()));
     journal
         .killedAfter()
-        .forEach(
-            (kind, seconds) ->
-                text.append(
-                    format(
-                        "* %s: gone after SIGSTOP by %s s.\n",
-                        kind.label(),
-                        String.join(
-                            " ", seconds.stream().map(one -> format("%.2f", one)).toList()))));
+        .forEach((kind, seconds) ->
+            text.append(
+                format(
+                    "* %s: gone after SIGSTOP by %s s.\n",
+                    kind.label(),
+                    String.join(" ", seconds.stream().map(one -> format("%.2f", one)).toList()))));
     text.append(
         format(
             "* The lab's own thread, which looks every 5 ms, was kept from running for %.2f s at"

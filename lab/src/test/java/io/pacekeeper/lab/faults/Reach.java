@@ -23,15 +23,14 @@ record Reach(List<String> there, List<String> back, List<String> inside) {
 
   private static List<String> probes(Shell shell, List<String> from, List<String> to) {
     return from.stream()
-        .flatMap(
-            each -> {
-              String[] arguments = new String[to.size() + 1];
-              arguments[0] = each;
-              for (int i = 0; i < to.size(); i++) {
-                arguments[i + 1] = to.get(i);
-              }
-              return shell.net("probe", arguments).lines();
-            })
+        .flatMap(each -> {
+          String[] arguments = new String[to.size() + 1];
+          arguments[0] = each;
+          for (int i = 0; i < to.size(); i++) {
+            arguments[i + 1] = to.get(i);
+          }
+          return shell.net("probe", arguments).lines();
+        })
         .toList();
   }
 

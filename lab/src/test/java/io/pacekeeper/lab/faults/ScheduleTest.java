@@ -45,11 +45,10 @@ class ScheduleTest {
 
     assertThat(pairs).isNotEmpty();
     assertThat(pairs)
-        .allSatisfy(
-            pair ->
-                assertThat(pair.faults())
-                    .extracting(fault -> fault.kind().domain())
-                    .containsExactlyInAnyOrder(Domain.NODE, Domain.ENSEMBLE));
+        .allSatisfy(pair ->
+            assertThat(pair.faults())
+                .extracting(fault -> fault.kind().domain())
+                .containsExactlyInAnyOrder(Domain.NODE, Domain.ENSEMBLE));
   }
 
   @Test
@@ -57,16 +56,15 @@ class ScheduleTest {
     Stream<Schedule.Fault> faults = of(7).steps().stream().flatMap(step -> step.faults().stream());
 
     assertThat(faults.toList())
-        .allSatisfy(
-            fault -> {
-              double leases = (double) fault.hold().toMillis() / LEASE.toMillis();
-              switch (fault.kind()) {
-                case PAUSED_SHORT -> assertThat(leases).isLessThan(0.34);
-                case PAUSED_LONG, FROZEN_TOGETHER, NODE_AND_COMPANION_KILLED ->
-                    assertThat(leases).isGreaterThan(1.1);
-                default -> assertThat(leases).isPositive();
-              }
-            });
+        .allSatisfy(fault -> {
+          double leases = (double) fault.hold().toMillis() / LEASE.toMillis();
+          switch (fault.kind()) {
+            case PAUSED_SHORT -> assertThat(leases).isLessThan(0.34);
+            case PAUSED_LONG, FROZEN_TOGETHER, NODE_AND_COMPANION_KILLED ->
+                assertThat(leases).isGreaterThan(1.1);
+            default -> assertThat(leases).isPositive();
+          }
+        });
   }
 
   @Test

@@ -56,11 +56,10 @@ class ManualTest {
 
     assertThat(advice.matcher(literals().replace("\\", "")).results())
         .isNotEmpty()
-        .allSatisfy(
-            named ->
-                assertThat(DOCS.resolve(named.group(2).toLowerCase(Locale.ROOT) + ".md"))
-                    .content()
-                    .contains("# " + named.group(1) + "\n"));
+        .allSatisfy(named ->
+            assertThat(DOCS.resolve(named.group(2).toLowerCase(Locale.ROOT) + ".md"))
+                .content()
+                .contains("# " + named.group(1) + "\n"));
   }
 
   @Test

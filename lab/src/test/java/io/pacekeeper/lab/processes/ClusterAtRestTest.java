@@ -66,14 +66,13 @@ class ClusterAtRestTest {
   private static void awaitRest(RawZooKeeper zooKeeper) {
     EvidenceCluster.patiently()
         .atMost(Duration.ofSeconds(30))
-        .untilAsserted(
-            () -> {
-              SortedMap<String, Stat> before = zooKeeper.tree(EvidenceCluster.ROOT);
-              EvidenceCluster.pass(Duration.ofSeconds(3));
-              assertThat(written(before, zooKeeper.tree(EvidenceCluster.ROOT)))
-                  .as("written, though nothing happens")
-                  .isEmpty();
-            });
+        .untilAsserted(() -> {
+          SortedMap<String, Stat> before = zooKeeper.tree(EvidenceCluster.ROOT);
+          EvidenceCluster.pass(Duration.ofSeconds(3));
+          assertThat(written(before, zooKeeper.tree(EvidenceCluster.ROOT)))
+              .as("written, though nothing happens")
+              .isEmpty();
+        });
   }
 
   /** Returns what was created, changed or deleted in between, leases apart. */

@@ -247,12 +247,11 @@ class CompanionTest {
       cluster.note("node3", System.nanoTime());
       long killed = System.nanoTime();
       EvidenceCluster.patiently()
-          .untilAsserted(
-              () ->
-                  assertThat(cluster.evidence())
-                      .filteredOn(line -> line.event() == Event.START && line.nanos() - killed > 0)
-                      .extracting(EvidenceLine::resource)
-                      .containsAll(held));
+          .untilAsserted(() ->
+              assertThat(cluster.evidence())
+                  .filteredOn(line -> line.event() == Event.START && line.nanos() - killed > 0)
+                  .extracting(EvidenceLine::resource)
+                  .containsAll(held));
       assertThat(System.nanoTime() - killed).isLessThan(SOON.toNanos());
       assertThat(jvm.isAlive()).as("a zombie").isTrue();
       assertThat(cluster.check().violations()).isEmpty();

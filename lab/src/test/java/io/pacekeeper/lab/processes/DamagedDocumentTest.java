@@ -79,10 +79,9 @@ class DamagedDocumentTest {
     for (String node : NODES) {
       // The DC creates them for its plans.
       EvidenceCluster.patiently()
-          .until(
-              () ->
-                  client.documents().stream()
-                      .anyMatch(one -> one.key().equals(DocumentKey.node(node))));
+          .until(() ->
+              client.documents().stream()
+                  .anyMatch(one -> one.key().equals(DocumentKey.node(node))));
       create(DocumentKey.fencing(node), new FencingDocument(List.of()));
     }
   }
@@ -91,11 +90,10 @@ class DamagedDocumentTest {
   @BeforeEach
   void awaitRest() {
     EvidenceCluster.patiently()
-        .untilAsserted(
-            () -> {
-              assertThat(cluster.active().values()).extracting(Set::size).containsExactly(2, 2, 2);
-              assertThat(client.view().forecast().actions()).isEmpty();
-            });
+        .untilAsserted(() -> {
+          assertThat(cluster.active().values()).extracting(Set::size).containsExactly(2, 2, 2);
+          assertThat(client.view().forecast().actions()).isEmpty();
+        });
   }
 
   @AfterAll
@@ -253,31 +251,29 @@ class DamagedDocumentTest {
 
   private static void awaitNamed(DocumentKey key, Map<String, Integer> since) {
     EvidenceCluster.patiently()
-        .untilAsserted(
-            () -> {
-              StringBuilder said = new StringBuilder();
-              for (String node : NODES) {
-                said.append(cluster.output(node).substring(since.get(node)));
-              }
-              assertThat(said).contains(key.path());
-            });
+        .untilAsserted(() -> {
+          StringBuilder said = new StringBuilder();
+          for (String node : NODES) {
+            said.append(cluster.output(node).substring(since.get(node)));
+          }
+          assertThat(said).contains(key.path());
+        });
   }
 
   private static void awaitHealed(DocumentKey key) throws Exception {
     EvidenceCluster.patiently()
-        .untilAsserted(
-            () -> {
-              cluster.assertAllAlive();
-              assertThat(warnings()).isEmpty();
-              for (String node : NODES) {
-                assertThat(exists(DocumentKey.member(node))).as(node + " is a member").isTrue();
-              }
-              assertThat(exists(key)).isTrue();
-              if (key.kind() == Kind.LEASE) {
-                LeaseDocument lease = stored(key).as(LeaseDocument.class);
-                assertThat(lease).extracting(LeaseDocument::state).isEqualTo(State.HELD);
-              }
-            });
+        .untilAsserted(() -> {
+          cluster.assertAllAlive();
+          assertThat(warnings()).isEmpty();
+          for (String node : NODES) {
+            assertThat(exists(DocumentKey.member(node))).as(node + " is a member").isTrue();
+          }
+          assertThat(exists(key)).isTrue();
+          if (key.kind() == Kind.LEASE) {
+            LeaseDocument lease = stored(key).as(LeaseDocument.class);
+            assertThat(lease).extracting(LeaseDocument::state).isEqualTo(State.HELD);
+          }
+        });
     cluster.awaitEverythingActiveOnce();
     cluster.assertAllAlive();
     assertThat(cluster.check().violations()).isEmpty();

@@ -165,10 +165,9 @@ class EarlyClientTest {
     assertThatThrownBy(client.ledger()::get).hasMessageContaining("is closed");
     assertThatThrownBy(client.status()::get).hasMessageContaining("is closed");
     link.heal();
-    SOON.until(
-        () ->
-            Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().startsWith("ha-silent-locate")));
+    SOON.until(() ->
+        Thread.getAllStackTraces().keySet().stream()
+            .noneMatch(thread -> thread.getName().startsWith("ha-silent-locate")));
   }
 
   @Test
@@ -179,10 +178,9 @@ class EarlyClientTest {
 
     client.listeners().accept(location -> hanging.acquireUninterruptibly());
 
-    SOON.until(
-        () ->
-            log.stream()
-                .anyMatch(line -> line.contains("blocked a listener of ledger has not returned")));
+    SOON.until(() ->
+        log.stream()
+            .anyMatch(line -> line.contains("blocked a listener of ledger has not returned")));
   }
 
   @Test

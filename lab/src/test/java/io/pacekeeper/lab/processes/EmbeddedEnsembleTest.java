@@ -177,11 +177,10 @@ class EmbeddedEnsembleTest {
   private void awaitWhole() {
     for (int id : IDS) {
       SOON.until(() -> ports.serves(id));
-      SOON.untilAsserted(
-          () ->
-              assertThat(newest.get(id).log())
-                  .content()
-                  .contains("node" + id + " joined", "companion: ready to write"));
+      SOON.untilAsserted(() ->
+          assertThat(newest.get(id).log())
+              .content()
+              .contains("node" + id + " joined", "companion: ready to write"));
     }
     SOON.until(() -> lastActivation().until().equals(Instant.MAX));
   }

@@ -290,18 +290,17 @@ final class EvidenceCluster implements AutoCloseable {
     patiently()
         .pollInterval(Duration.ofMillis(1))
         .ignoreExceptions()
-        .until(
-            () -> {
-              try (Stream<Path> each = Files.list(tasks)) {
-                for (Path task : each.toList()) {
-                  String stat = Files.readString(task.resolve("stat"));
-                  if (stat.charAt(stat.lastIndexOf(')') + 2) != 'T') {
-                    return false;
-                  }
-                }
+        .until(() -> {
+          try (Stream<Path> each = Files.list(tasks)) {
+            for (Path task : each.toList()) {
+              String stat = Files.readString(task.resolve("stat"));
+              if (stat.charAt(stat.lastIndexOf(')') + 2) != 'T') {
+                return false;
               }
-              return true;
-            });
+            }
+          }
+          return true;
+        });
   }
 
   /** Asserts that no JVM has ended that was not meant to. */
@@ -364,17 +363,16 @@ final class EvidenceCluster implements AutoCloseable {
     List<Map.Entry<String, Set<String>>> found = new CopyOnWriteArrayList<>();
     patiently()
         .pollDelay(Duration.ZERO)
-        .untilAsserted(
-            () -> {
-              Map<String, Set<String>> byNode = active();
-              byNode.entrySet().stream()
-                  .filter(node -> wanted.test(node.getKey()))
-                  .findFirst()
-                  .ifPresent(found::add);
-              assertThat(found)
-                  .withFailMessage("%s is idle: active %s, ended %s", which, byNode, ended())
-                  .isNotEmpty();
-            });
+        .untilAsserted(() -> {
+          Map<String, Set<String>> byNode = active();
+          byNode.entrySet().stream()
+              .filter(node -> wanted.test(node.getKey()))
+              .findFirst()
+              .ifPresent(found::add);
+          assertThat(found)
+              .withFailMessage("%s is idle: active %s, ended %s", which, byNode, ended())
+              .isNotEmpty();
+        });
     return found.get(0);
   }
 
@@ -403,19 +401,18 @@ final class EvidenceCluster implements AutoCloseable {
   /** Returns when, besides, each JVM that lives has its share, so that nothing moves any more. */
   void awaitSpread() {
     patiently()
-        .untilAsserted(
-            () -> {
-              Map<String, Set<String>> byNode = active();
-              assertEverythingOnce(byNode);
-              IntSummaryStatistics shares =
-                  nodes.keySet().stream()
-                      .filter(name -> process(name).isAlive())
-                      .mapToInt(name -> byNode.getOrDefault(name, Set.of()).size())
-                      .summaryStatistics();
-              assertThat(shares.getMax() - shares.getMin())
-                  .as("the difference between the shares in %s", byNode)
-                  .isLessThanOrEqualTo(1);
-            });
+        .untilAsserted(() -> {
+          Map<String, Set<String>> byNode = active();
+          assertEverythingOnce(byNode);
+          IntSummaryStatistics shares =
+              nodes.keySet().stream()
+                  .filter(name -> process(name).isAlive())
+                  .mapToInt(name -> byNode.getOrDefault(name, Set.of()).size())
+                  .summaryStatistics();
+          assertThat(shares.getMax() - shares.getMin())
+              .as("the difference between the shares in %s", byNode)
+              .isLessThanOrEqualTo(1);
+        });
   }
 
   private void assertEverythingOnce(Map<String, Set<String>> byNode) {

@@ -121,15 +121,14 @@ class EvidenceNodeTest {
   private void awaitActive(Map<String, Integer> expected) {
     await()
         .atMost(TIMEOUT)
-        .untilAsserted(
-            () -> {
-              Map<String, Integer> active = new TreeMap<>();
-              for (Activation activation : check().activations()) {
-                if (!activation.hasEnded()) {
-                  active.merge(activation.node(), 1, Integer::sum);
-                }
-              }
-              assertThat(active).isEqualTo(expected);
-            });
+        .untilAsserted(() -> {
+          Map<String, Integer> active = new TreeMap<>();
+          for (Activation activation : check().activations()) {
+            if (!activation.hasEnded()) {
+              active.merge(activation.node(), 1, Integer::sum);
+            }
+          }
+          assertThat(active).isEqualTo(expected);
+        });
   }
 }

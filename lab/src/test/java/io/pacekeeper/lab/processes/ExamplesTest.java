@@ -281,10 +281,9 @@ class ExamplesTest {
 
       await()
           .atMost(TIMEOUT)
-          .untilAsserted(
-              () ->
-                  assertThat(node.output())
-                      .contains("ledger started on node1", "answers with status 404"));
+          .untilAsserted(() ->
+              assertThat(node.output())
+                  .contains("ledger started on node1", "answers with status 404"));
     } finally {
       noBoard.stop(0);
     }

@@ -163,11 +163,10 @@ class JobOfAPrimaryTest {
     await()
         .during(ofSeconds(5))
         .atMost(ofSeconds(10))
-        .untilAsserted(
-            () ->
-                assertThat(lines("promote"))
-                    .map(line -> line.substring("promote ".length()))
-                    .containsExactly(nodes));
+        .untilAsserted(() ->
+            assertThat(lines("promote"))
+                .map(line -> line.substring("promote ".length()))
+                .containsExactly(nodes));
   }
 
   private void start(String node, int entries, int version) throws Exception {

@@ -347,14 +347,12 @@ class LocatingClientTest {
   private ChildJvm startJvm(String name) throws IOException {
     ChildJvm jvm = keep(ChildJvm.start(folder.resolve(name + ".log"), Server.class, store, name));
     SOON.pollInterval(ofMillis(200))
-        .until(
-            () ->
-                first.status().nodes().stream()
-                    .anyMatch(
-                        node ->
-                            node.name().equals(name)
-                                && node.membership() == Membership.ONLINE
-                                && node.details().unguarded() == null));
+        .until(() ->
+            first.status().nodes().stream()
+                .anyMatch(node ->
+                    node.name().equals(name)
+                        && node.membership() == Membership.ONLINE
+                        && node.details().unguarded() == null));
     return jvm;
   }
 

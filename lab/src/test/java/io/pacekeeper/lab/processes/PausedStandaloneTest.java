@@ -114,14 +114,13 @@ class PausedStandaloneTest {
       await()
           .atMost(LEASE.dividedBy(2))
           .ignoreExceptions()
-          .until(
-              () -> {
-                if (output().contains("is halted")) {
-                  return true;
-                }
-                twin.write(Transaction.of(Transaction.write(key, twin.read(key), taken)));
-                return jvm.waitFor(1, TimeUnit.SECONDS);
-              });
+          .until(() -> {
+            if (output().contains("is halted")) {
+              return true;
+            }
+            twin.write(Transaction.of(Transaction.write(key, twin.read(key), taken)));
+            return jvm.waitFor(1, TimeUnit.SECONDS);
+          });
     }
     assertHalted();
   }

@@ -102,10 +102,9 @@ class PeerClusterTest {
         cluster.joinWith("node2", PeerPorts.option().split(" "));
 
         EvidenceCluster.patiently()
-            .untilAsserted(
-                () ->
-                    assertThat(follower.next().status().toText())
-                        .contains("witnessed by node1", "witnessed by node2"));
+            .untilAsserted(() ->
+                assertThat(follower.next().status().toText())
+                    .contains("witnessed by node1", "witnessed by node2"));
       }
     }
   }

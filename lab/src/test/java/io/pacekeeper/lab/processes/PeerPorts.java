@@ -42,12 +42,11 @@ final class PeerPorts {
     try (ZooKeeperClusterClient client = cluster.client()) {
       for (String node : nodes) {
         EvidenceCluster.patiently()
-            .untilAsserted(
-                () ->
-                    assertThat(witnesses(client, node))
-                        .as("the witnesses of %s", node)
-                        .containsExactlyInAnyOrderElementsOf(
-                            nodes.stream().filter(other -> !other.equals(node)).toList()));
+            .untilAsserted(() ->
+                assertThat(witnesses(client, node))
+                    .as("the witnesses of %s", node)
+                    .containsExactlyInAnyOrderElementsOf(
+                        nodes.stream().filter(other -> !other.equals(node)).toList()));
       }
     }
   }

@@ -221,13 +221,12 @@ class StoreExampleTest {
 
   /** Waits until each node has a companion and a copy, and the replicas have set their scores. */
   private void awaitThreeReplicas() {
-    SOON.until(
-        () ->
-            cluster.locate("store").instances().size() == 3
-                && nodes.keySet().stream().allMatch(node -> Files.exists(entries(node)))
-                && cluster.status().nodes().stream()
-                    .map(ClusterStatus.NodeStatus::details)
-                    .allMatch(node -> node.unguarded() == null));
+    SOON.until(() ->
+        cluster.locate("store").instances().size() == 3
+            && nodes.keySet().stream().allMatch(node -> Files.exists(entries(node)))
+            && cluster.status().nodes().stream()
+                .map(ClusterStatus.NodeStatus::details)
+                .allMatch(node -> node.unguarded() == null));
     int writes = confirmed.size();
     SOON.until(() -> confirmed.size() > writes + 200);
   }
@@ -261,11 +260,8 @@ class StoreExampleTest {
         .get(node)
         .output()
         .lines()
-        .filter(
-            line ->
-                line.contains("monitor")
-                    && line.contains("returned false")
-                    && line.contains("WARN"))
+        .filter(line ->
+            line.contains("monitor") && line.contains("returned false") && line.contains("WARN"))
         .map(line -> instant(line.substring(0, line.indexOf(' '))))
         .toList();
   }

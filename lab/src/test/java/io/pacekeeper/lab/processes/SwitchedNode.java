@@ -99,12 +99,11 @@ final class SwitchedNode {
     if (peerPort > 0) {
       builder.peerPort(peerPort).peerBindAddress("127.0.0.1").peerAddress("127.0.0.1");
     }
-    builder.listener(
-        event -> {
-          if (event instanceof ClusterEvent.JoinDelayed delayed) {
-            System.out.println("delayed: " + delayed.reason());
-          }
-        });
+    builder.listener(event -> {
+      if (event instanceof ClusterEvent.JoinDelayed delayed) {
+        System.out.println("delayed: " + delayed.reason());
+      }
+    });
     try (HaNode node = builder.cluster("shop").node(name).join()) {
       System.out.println("join() has returned");
       node.whenClosed().toCompletableFuture().join();
@@ -152,12 +151,11 @@ final class SwitchedNode {
     long pid = Long.parseLong(Files.readString(journal.resolveSibling(target.node())));
     ProcessHandle.of(pid)
         .filter(jvm -> jvm.parent().equals(ProcessHandle.current().parent()))
-        .ifPresent(
-            jvm -> {
-              jvm.descendants().forEach(ProcessHandle::destroyForcibly);
-              jvm.destroyForcibly();
-              jvm.onExit().join();
-            });
+        .ifPresent(jvm -> {
+          jvm.descendants().forEach(ProcessHandle::destroyForcibly);
+          jvm.destroyForcibly();
+          jvm.onExit().join();
+        });
     return FencingResult.succeeded();
   }
 

@@ -49,11 +49,10 @@ class TokensTest {
               .collect(groupingBy(EvidenceLine::resource, mapping(EvidenceLine::token, toList())));
       assertThat(tokens).hasSize(SHAPE.resources());
       assertThat(tokens.values())
-          .allSatisfy(
-              own -> {
-                assertThat(own).hasSizeGreaterThanOrEqualTo(2).isSorted().doesNotHaveDuplicates();
-                assertThat(termOf(own.get(own.size() - 1))).isGreaterThan(termOf(own.get(0)));
-              });
+          .allSatisfy(own -> {
+            assertThat(own).hasSizeGreaterThanOrEqualTo(2).isSorted().doesNotHaveDuplicates();
+            assertThat(termOf(own.get(own.size() - 1))).isGreaterThan(termOf(own.get(0)));
+          });
     }
   }
 

@@ -70,11 +70,10 @@ final class UpgradedCluster implements AutoCloseable {
             .until(this::client, Objects::nonNull)) {
       patiently()
           .ignoreExceptionsInstanceOf(HaException.class)
-          .untilAsserted(
-              () ->
-                  assertThat(client.status().nodes())
-                      .anyMatch(
-                          one -> one.name().equals(node) && one.membership() == Membership.ONLINE));
+          .untilAsserted(() ->
+              assertThat(client.status().nodes())
+                  .anyMatch(
+                      one -> one.name().equals(node) && one.membership() == Membership.ONLINE));
     }
     awaitWork();
   }
@@ -108,13 +107,12 @@ final class UpgradedCluster implements AutoCloseable {
   void awaitWork() {
     Instant now = Instant.now();
     patiently()
-        .untilAsserted(
-            () -> {
-              assertThat(active())
-                  .hasSize(UpgradedNode.SHARDS)
-                  .allMatch(one -> living.containsKey(one.node()));
-              assertThat(runs()).anyMatch(run -> run.due().isAfter(now));
-            });
+        .untilAsserted(() -> {
+          assertThat(active())
+              .hasSize(UpgradedNode.SHARDS)
+              .allMatch(one -> living.containsKey(one.node()));
+          assertThat(runs()).anyMatch(run -> run.due().isAfter(now));
+        });
   }
 
   /** Returns the active shards. Fails if one was ever active twice, or its token did not grow. */

@@ -61,12 +61,11 @@ final class UpgradedNode {
     return builder
         .cluster(CLUSTER)
         .node(name)
-        .listener(
-            event -> {
-              if (event instanceof ClusterEvent.JoinDelayed delayed) {
-                System.out.println("delayed: " + delayed.reason());
-              }
-            })
+        .listener(event -> {
+          if (event instanceof ClusterEvent.JoinDelayed delayed) {
+            System.out.println("delayed: " + delayed.reason());
+          }
+        })
         .resource(Resource.whileOpen("shard", this::open).shards(SHARDS).checkpoints().build())
         .resource(
             Job.fixedRate("billing", RATE, this::bill)

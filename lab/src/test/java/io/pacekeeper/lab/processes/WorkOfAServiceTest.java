@@ -131,11 +131,10 @@ class WorkOfAServiceTest {
       try (HaNode node = builder.join()) {
         System.out.println("it is ready");
         Thread commands =
-            new Thread(
-                () ->
-                    new BufferedReader(new InputStreamReader(System.in, UTF_8))
-                        .lines()
-                        .forEach(node::release));
+            new Thread(() ->
+                new BufferedReader(new InputStreamReader(System.in, UTF_8))
+                    .lines()
+                    .forEach(node::release));
         commands.setDaemon(true);
         commands.start();
         node.whenClosed().toCompletableFuture().join();
@@ -275,12 +274,11 @@ class WorkOfAServiceTest {
   private void awaitWorkOn(String node) throws IOException {
     int before = Files.readAllLines(journal()).size();
     patiently()
-        .untilAsserted(
-            () ->
-                assertThat(Files.readAllLines(journal()).stream().skip(before).distinct())
-                    .as("see " + folder)
-                    .anyMatch(line -> line.startsWith("timer " + node))
-                    .anyMatch(line -> line.startsWith("job " + node)));
+        .untilAsserted(() ->
+            assertThat(Files.readAllLines(journal()).stream().skip(before).distinct())
+                .as("see " + folder)
+                .anyMatch(line -> line.startsWith("timer " + node))
+                .anyMatch(line -> line.startsWith("job " + node)));
   }
 
   /** Returns who has worked, in that order. A stay that overlaps another appears twice. */

@@ -77,11 +77,10 @@ final class AdminRequests {
   static void send(HttpAnswers answers, HaNode node2) throws IOException, InterruptedException {
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(
-            () ->
-                node2.locate("ledger").isPresent()
-                    && node2.locate("search").isPresent()
-                    && node2.status().resources().size() == 3);
+        .until(() ->
+            node2.locate("ledger").isPresent()
+                && node2.locate("search").isPresent()
+                && node2.status().resources().size() == 3);
     // The ledger may have started on node2 while node1 was joining again.
     node2.admin().move("ledger", "node1").applyAndWait(Duration.ofSeconds(30));
     for (String query : PREVIEWS) {

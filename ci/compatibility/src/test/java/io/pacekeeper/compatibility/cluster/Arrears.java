@@ -155,13 +155,10 @@ final class Arrears {
 
   private static void awaitOpenTimes(HaNode node, String job, Reason reason) {
     patiently()
-        .untilAsserted(
-            () -> {
-              assertThat(StoredClusterTest.started(node.status())).contains(job);
-              assertThat(ledger(node, job).open())
-                  .extracting(OpenTimes::reason)
-                  .containsOnly(reason);
-            });
+        .untilAsserted(() -> {
+          assertThat(StoredClusterTest.started(node.status())).contains(job);
+          assertThat(ledger(node, job).open()).extracting(OpenTimes::reason).containsOnly(reason);
+        });
   }
 
   private static void runOpenTimes(HaNode node, String job) {

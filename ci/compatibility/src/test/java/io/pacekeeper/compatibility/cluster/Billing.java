@@ -101,12 +101,11 @@ final class Billing {
   void awaitTheMiddleOfItsRuns() {
     await()
         .atMost(Office.TIMEOUT)
-        .untilAsserted(
-            () -> {
-              assertThat(runs).hasSize(2);
-              assertThat(numbers("invoices")).containsExactly("1");
-              assertThat(numbers("importer")).isNotEmpty();
-            });
+        .untilAsserted(() -> {
+          assertThat(runs).hasSize(2);
+          assertThat(numbers("invoices")).containsExactly("1");
+          assertThat(numbers("importer")).isNotEmpty();
+        });
   }
 
   /** Checks that only the run without a commit is repeated, and that all go on counting. */
@@ -115,13 +114,12 @@ final class Billing {
     await()
         .atMost(Office.TIMEOUT)
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              assertThat(StoredClusterTest.started(node.status()))
-                  .contains("importer", "invoices", "refunds");
-              assertThat(Office.job(node, "invoices").lastSuccess()).isNotNull();
-              assertThat(Office.job(node, "refunds").lastSuccess()).isNotNull();
-            });
+        .untilAsserted(() -> {
+          assertThat(StoredClusterTest.started(node.status()))
+              .contains("importer", "invoices", "refunds");
+          assertThat(Office.job(node, "invoices").lastSuccess()).isNotNull();
+          assertThat(Office.job(node, "refunds").lastSuccess()).isNotNull();
+        });
     assertThat(runs).containsExactly("refunds, attempt 2");
     assertThat(column("due", "invoices")).containsExactly(invoices.last().dueTime().toString());
     assertThat(column("due", "refunds")).containsExactly(refunds.last().dueTime().toString());

@@ -149,10 +149,9 @@ class ClusterRecordingTest {
         addTicketsAndAgents(pk);
         await()
             .atMost(TIMEOUT)
-            .until(
-                () ->
-                    StoredClusterTest.started(node1.status())
-                        .containsAll(List.of("till", "printer", "scanner")));
+            .until(() ->
+                StoredClusterTest.started(node1.status())
+                    .containsAll(List.of("till", "printer", "scanner")));
         third.destroyForcibly();
         await().atMost(TIMEOUT).until(() -> pk.run("fence", "history").contains("node3"));
         save(servers);
@@ -632,11 +631,10 @@ class ClusterRecordingTest {
       await()
           .pollInterval(Duration.ofSeconds(3))
           .atMost(TIMEOUT)
-          .until(
-              () -> {
-                List<String> now = ZooKeeperTree.save(client, Shop.CHROOT + "/" + Shop.CLUSTER);
-                return now.equals(documents.getAndSet(now));
-              });
+          .until(() -> {
+            List<String> now = ZooKeeperTree.save(client, Shop.CHROOT + "/" + Shop.CLUSTER);
+            return now.equals(documents.getAndSet(now));
+          });
     } finally {
       client.close();
     }

@@ -84,13 +84,12 @@ class LargeStoredClusterTest {
       assertThat(
               read(client, DocumentKey.DIRECTIVES).as(DirectivesDocument.class).stopped().values())
           .hasSize(Shop.MANY_DISABLED)
-          .allSatisfy(
-              claims -> {
-                assertThat(claims)
-                    .extracting(Claim::owner)
-                    .containsExactlyInAnyOrderElementsOf(Shop.MANY_OWNERS);
-                assertThat(claims).extracting(Claim::reason).containsOnly(Shop.LONG_REASON);
-              });
+          .allSatisfy(claims -> {
+            assertThat(claims)
+                .extracting(Claim::owner)
+                .containsExactlyInAnyOrderElementsOf(Shop.MANY_OWNERS);
+            assertThat(claims).extracting(Claim::reason).containsOnly(Shop.LONG_REASON);
+          });
       DeclaredDocument declared =
           read(client, DocumentKey.declared("node2")).as(DeclaredDocument.class);
       assertThat(declared.declarations().resources()).hasSize(Shop.MANY);

@@ -86,14 +86,13 @@ final class Office {
     await()
         .atMost(TIMEOUT)
         .ignoreExceptions()
-        .untilAsserted(
-            () -> {
-              assertThat(node.locateAll("tenant")).hasSize(4);
-              assertThat(StoredClusterTest.started(node.status()))
-                  .contains("importer", "report", "export");
-              assertThat(job(node, "report").lastSuccess()).isNotNull();
-              assertThat(job(node, "export").retryAt()).isNotNull();
-            });
+        .untilAsserted(() -> {
+          assertThat(node.locateAll("tenant")).hasSize(4);
+          assertThat(StoredClusterTest.started(node.status()))
+              .contains("importer", "report", "export");
+          assertThat(job(node, "report").lastSuccess()).isNotNull();
+          assertThat(job(node, "export").retryAt()).isNotNull();
+        });
   }
 
   static JobStatus job(HaNode node, String id) {
@@ -107,12 +106,10 @@ final class Office {
         .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(starts).containsOnlyKeys(WITH_CHECKPOINTS));
     assertThat(starts)
-        .allSatisfy(
-            (name, start) -> {
-              assertThat(start.checkpoints()).containsEntry("shelf", "棚 " + name);
-              assertThat(start.token())
-                  .isGreaterThan(Long.parseLong(start.checkpoints().get("token")));
-            });
+        .allSatisfy((name, start) -> {
+          assertThat(start.checkpoints()).containsEntry("shelf", "棚 " + name);
+          assertThat(start.token()).isGreaterThan(Long.parseLong(start.checkpoints().get("token")));
+        });
 
     JobStatus export = job(node, "export");
     if (export.failures() == 1 && !export.isRunning() && export.nextRun().isAfter(Instant.now())) {

@@ -64,11 +64,10 @@ class OpenStoredClusterTest {
           HaNode third = cluster.pod("pod-7").join()) {
         await()
             .atMost(Duration.ofMinutes(1))
-            .untilAsserted(
-                () ->
-                    assertThat(first.status().nodes())
-                        .extracting(ClusterStatus.NodeStatus::name)
-                        .containsExactly(first.name(), second.name(), third.name()));
+            .untilAsserted(() ->
+                assertThat(first.status().nodes())
+                    .extracting(ClusterStatus.NodeStatus::name)
+                    .containsExactly(first.name(), second.name(), third.name()));
       }
     }
   }

@@ -84,13 +84,10 @@ class StoredClusterTest {
 
   static List<String> started(ClusterStatus status) {
     return status.resources().stream()
-        .filter(
-            resource ->
-                resource.active().stream()
-                    .anyMatch(
-                        activity ->
-                            activity.confirmed()
-                                && activity.phase() == ClusterStatus.Phase.STARTED))
+        .filter(resource ->
+            resource.active().stream()
+                .anyMatch(activity ->
+                    activity.confirmed() && activity.phase() == ClusterStatus.Phase.STARTED))
         .map(ClusterStatus.ResourceStatus::id)
         .toList();
   }

@@ -83,11 +83,10 @@ class StoredOfficeTest {
   @Test
   void pkShowsWhatTheReleaseShowed() {
     assertThat(Listing.values())
-        .allSatisfy(
-            listing -> {
-              JsonNode released = new ObjectMapper().readTree(release.text(listing.file()));
-              assertThat(JsonComparison.missing(released, listing.of(cluster))).isEmpty();
-            });
+        .allSatisfy(listing -> {
+          JsonNode released = new ObjectMapper().readTree(release.text(listing.file()));
+          assertThat(JsonComparison.missing(released, listing.of(cluster))).isEmpty();
+        });
   }
 
   /** The nodes that wrote the documents end; their outage limit has to be waited out. */

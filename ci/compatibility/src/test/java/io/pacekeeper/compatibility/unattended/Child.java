@@ -21,7 +21,8 @@ final class Child implements AutoCloseable {
       kill -$0 %1
       for _ in {1..1500}; do [ -n "$(jobs -pr)" ] || break; sleep 0.1; done
       kill -KILL %1 2>/dev/null
-      wait $!""";
+      wait $!\
+      """;
 
   private final Process shell;
   private final Path log;

@@ -155,10 +155,8 @@ class UnattendedClusterTest {
 
   private void awaitTheEndOfAllAlerts() throws Exception {
     patiently()
-        .untilAsserted(
-            () ->
-                assertThat(prometheus.pendingOrFiring())
-                    .doesNotContainAnyElementsOf(OUTAGE_ALERTS));
+        .untilAsserted(() ->
+            assertThat(prometheus.pendingOrFiring()).doesNotContainAnyElementsOf(OUTAGE_ALERTS));
     tell("the critical alerts have ended");
     awaitHealthy(UNTIL_FAILURES_ARE_FORGOTTEN);
     patiently().untilAsserted(() -> assertThat(prometheus.pendingOrFiring()).isEmpty());
@@ -186,14 +184,13 @@ class UnattendedClusterTest {
     wanted.addAll(List.of("report", ofThisRelease));
     String last = database.query("select coalesce(max(id), 0) from booking").get(0);
     patiently()
-        .untilAsserted(
-            () -> {
-              Map<String, Entry> active = journal.active();
-              assertThat(active).containsOnlyKeys(wanted);
-              assertThat(active.values()).extracting(Entry::node).isSubsetOf(deployment.nodes());
-              assertThat(database.query("select distinct service from booking where id > " + last))
-                  .containsExactlyInAnyOrderElementsOf(BOOKING);
-            });
+        .untilAsserted(() -> {
+          Map<String, Entry> active = journal.active();
+          assertThat(active).containsOnlyKeys(wanted);
+          assertThat(active.values()).extracting(Entry::node).isSubsetOf(deployment.nodes());
+          assertThat(database.query("select distinct service from booking where id > " + last))
+              .containsExactlyInAnyOrderElementsOf(BOOKING);
+        });
   }
 
   /** Waits until the status has no other nodes, and it and the meters of each node say healthy. */
@@ -201,16 +198,15 @@ class UnattendedClusterTest {
     try (ZooKeeperClusterClient client = client()) {
       patiently()
           .atMost(within)
-          .untilAsserted(
-              () -> {
-                ClusterStatus status = client.status();
-                assertThat(status.problems()).as(status::toText).isEmpty();
-                assertThat(status.nodes())
-                    .extracting(NodeStatus::name)
-                    .containsExactlyInAnyOrderElementsOf(deployment.nodes());
-                assertThat(prometheus.healthyNodes())
-                    .containsExactlyInAnyOrderElementsOf(deployment.nodes());
-              });
+          .untilAsserted(() -> {
+            ClusterStatus status = client.status();
+            assertThat(status.problems()).as(status::toText).isEmpty();
+            assertThat(status.nodes())
+                .extracting(NodeStatus::name)
+                .containsExactlyInAnyOrderElementsOf(deployment.nodes());
+            assertThat(prometheus.healthyNodes())
+                .containsExactlyInAnyOrderElementsOf(deployment.nodes());
+          });
     }
   }
 

@@ -101,15 +101,14 @@ class ProgramExecutionTest {
     ProcessBuilder program = script("/bin/sh", "");
     Thread.currentThread().interrupt();
 
-    assertThatThrownBy(
-            () ->
-                ProgramExecution.of(
-                    program,
-                    "",
-                    AMPLE,
-                    pid -> {
-                      throw new IOException("it was started");
-                    }))
+    assertThatThrownBy(() ->
+            ProgramExecution.of(
+                program,
+                "",
+                AMPLE,
+                pid -> {
+                  throw new IOException("it was started");
+                }))
         .isInstanceOf(InterruptedException.class);
   }
 

@@ -174,11 +174,10 @@ final class Judge implements AutoCloseable {
       boolean shown =
           all.stream()
               .flatMap(one -> one.active().stream())
-              .anyMatch(
-                  one ->
-                      one.node().equals(node)
-                          && one.confirmed()
-                          && one.phase() == ClusterStatus.Phase.STARTED);
+              .anyMatch(one ->
+                  one.node().equals(node)
+                      && one.confirmed()
+                      && one.phase() == ClusterStatus.Phase.STARTED);
       boolean untrue = stage.kind != Kind.JOB && shown && !stage.isAliveOn(id, node);
       mark(Mark.STATE, lasted(id + node, untrue) > 45, id + " is shown on " + node);
     }

@@ -474,14 +474,13 @@ final class Stage implements AutoCloseable {
     view()
         .status()
         .diagnosis()
-        .ifPresent(
-            found -> {
-              assertThat(found.cause())
-                  .matches("Everything runs again; earlier, .*|.* does not forget it while .*");
-              obey(found.remedy());
-              pass(60);
-              assertThat(view().status().diagnosis()).as("after: %s", found).isEmpty();
-            });
+        .ifPresent(found -> {
+          assertThat(found.cause())
+              .matches("Everything runs again; earlier, .*|.* does not forget it while .*");
+          obey(found.remedy());
+          pass(60);
+          assertThat(view().status().diagnosis()).as("after: %s", found).isEmpty();
+        });
   }
 
   private void obey(String remedy) {

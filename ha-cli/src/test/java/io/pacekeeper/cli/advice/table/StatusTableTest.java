@@ -30,11 +30,10 @@ class StatusTableTest {
 
   static Stream<Arguments> rows() {
     return Incident.all().stream()
-        .flatMap(
-            incident ->
-                Stream.of(Kind.values())
-                    .filter(incident.applies())
-                    .map(kind -> Arguments.of(incident.name(), kind)));
+        .flatMap(incident ->
+            Stream.of(Kind.values())
+                .filter(incident.applies())
+                .map(kind -> Arguments.of(incident.name(), kind)));
   }
 
   @Tag("thorough")

@@ -107,32 +107,31 @@ final class Draft {
    * writes orders again that were deleted or damaged.
    */
   void addSyncs() {
-    nodes.forEach(
-        (node, entry) -> {
-          String incarnation = entry.incarnation();
-          Stored stored = documents.get(DocumentKey.orders(node));
-          OrdersDocument known = entry.orders();
-          boolean member = documents.get(DocumentKey.member(node)) != null;
-          if (incarnation == null || orders.containsKey(node) || !member) {
-            return;
-          }
-          boolean asked =
-              known != null
-                  && known.sync()
-                  && known.number().term() == number.term()
-                  && stored != null
-                  && known.equals(stored.document());
-          if (entry.unknown() && !asked) {
-            orders.put(
-                node,
-                new OrdersDocument(incarnation, number, List.of(), ImmutableSortedSet.of(), true)
-                    .withMaxLease(entry.maxLease()));
-          } else if (!entry.unknown()
-              && known != null
-              && (stored == null || stored.problem() != null)) {
-            orders.put(node, OrderPlanner.again(entry, incarnation, known, number));
-          }
-        });
+    nodes.forEach((node, entry) -> {
+      String incarnation = entry.incarnation();
+      Stored stored = documents.get(DocumentKey.orders(node));
+      OrdersDocument known = entry.orders();
+      boolean member = documents.get(DocumentKey.member(node)) != null;
+      if (incarnation == null || orders.containsKey(node) || !member) {
+        return;
+      }
+      boolean asked =
+          known != null
+              && known.sync()
+              && known.number().term() == number.term()
+              && stored != null
+              && known.equals(stored.document());
+      if (entry.unknown() && !asked) {
+        orders.put(
+            node,
+            new OrdersDocument(incarnation, number, List.of(), ImmutableSortedSet.of(), true)
+                .withMaxLease(entry.maxLease()));
+      } else if (!entry.unknown()
+          && known != null
+          && (stored == null || stored.problem() != null)) {
+        orders.put(node, OrderPlanner.again(entry, incarnation, known, number));
+      }
+    });
   }
 
   Transaction.Step write(DocumentKey key, Document document) {

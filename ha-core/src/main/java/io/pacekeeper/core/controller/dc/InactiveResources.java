@@ -74,16 +74,14 @@ final class InactiveResources {
     Multiset<String> started = HashMultiset.create();
     for (NodeState node : cib.nodes().values()) {
       node.resources()
-          .forEach(
-              (name, state) -> {
-                ResourceDefinition definition = cib.resources().get(InstanceName.resource(name));
-                if (definition != null
-                    && state.phase() == Phase.STARTED
-                    && (!definition.isPromotable()
-                        || state.promotion().stage() == Stage.PROMOTED)) {
-                  started.add(definition.id());
-                }
-              });
+          .forEach((name, state) -> {
+            ResourceDefinition definition = cib.resources().get(InstanceName.resource(name));
+            if (definition != null
+                && state.phase() == Phase.STARTED
+                && (!definition.isPromotable() || state.promotion().stage() == Stage.PROMOTED)) {
+              started.add(definition.id());
+            }
+          });
     }
     return Maps.filterValues(
             cib.resources(),

@@ -71,13 +71,12 @@ final class MoveTriggers {
     facts.released().forEach((name, token) -> triggers.add(new Trigger(name, node, token)));
     facts
         .resources()
-        .forEach(
-            (name, state) -> {
-              Failure failure = state.failure();
-              if (failure != null) {
-                FailedStart start = state.failcount() > 0 ? FailedStart.BANS : FailedStart.AVOIDS;
-                triggers.add(new Trigger(name, node, failure.retry() == null ? failure : start));
-              }
-            });
+        .forEach((name, state) -> {
+          Failure failure = state.failure();
+          if (failure != null) {
+            FailedStart start = state.failcount() > 0 ? FailedStart.BANS : FailedStart.AVOIDS;
+            triggers.add(new Trigger(name, node, failure.retry() == null ? failure : start));
+          }
+        });
   }
 }

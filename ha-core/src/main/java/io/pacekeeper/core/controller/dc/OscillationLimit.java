@@ -198,24 +198,23 @@ final class OscillationLimit {
 
   /** These orders have been written. */
   void ordered(OrderNumber number, SortedMap<String, OrdersDocument> orders, Moment now) {
-    orders.forEach(
-        (node, document) -> {
-          for (OrderedAction action : document.actions()) {
-            boolean ends =
-                action.operation() == Operation.STOP || action.operation() == Operation.DEMOTE;
-            // A node may refuse a stop for an idle job, and the DC then tries again.
-            if (ends
-                && !action.whenIdle()
-                && action.token() == number.token()
-                && !isRetried(action.resource(), node)) {
-              endings
-                  .computeIfAbsent(
-                      new Ending(action.operation(), action.resource(), node),
-                      ending -> new ArrayDeque<>(1))
-                  .add(now.nanos());
-            }
-          }
-        });
+    orders.forEach((node, document) -> {
+      for (OrderedAction action : document.actions()) {
+        boolean ends =
+            action.operation() == Operation.STOP || action.operation() == Operation.DEMOTE;
+        // A node may refuse a stop for an idle job, and the DC then tries again.
+        if (ends
+            && !action.whenIdle()
+            && action.token() == number.token()
+            && !isRetried(action.resource(), node)) {
+          endings
+              .computeIfAbsent(
+                  new Ending(action.operation(), action.resource(), node),
+                  ending -> new ArrayDeque<>(1))
+              .add(now.nanos());
+        }
+      }
+    });
   }
 
   /** The retries of an instance also end what needs that instance on its node. */

@@ -52,22 +52,20 @@ final class WedgedNodeDetector {
   /** Takes in the current state of all nodes. */
   void observe(SortedMap<String, NodeTracker.Entry> nodes, Duration clusterDelay, Moment now) {
     owed.keySet().retainAll(nodes.keySet());
-    nodes.forEach(
-        (node, entry) -> {
-          Debt debt = debt(node, entry);
-          Owed known = owed.get(node);
-          if (debt == null) {
-            owed.remove(node);
-          } else {
-            // A release can give more time to what is under way.
-            long since =
-                known != null && known.debt().equals(debt) ? known.sinceNanos() : now.nanos();
-            long until = since + longest(entry).plus(clusterDelay).toNanos();
-            if (known == null || !known.debt().equals(debt) || until - known.untilNanos() > 0) {
-              owed.put(node, new Owed(debt, since, until));
-            }
-          }
-        });
+    nodes.forEach((node, entry) -> {
+      Debt debt = debt(node, entry);
+      Owed known = owed.get(node);
+      if (debt == null) {
+        owed.remove(node);
+      } else {
+        // A release can give more time to what is under way.
+        long since = known != null && known.debt().equals(debt) ? known.sinceNanos() : now.nanos();
+        long until = since + longest(entry).plus(clusterDelay).toNanos();
+        if (known == null || !known.debt().equals(debt) || until - known.untilNanos() > 0) {
+          owed.put(node, new Owed(debt, since, until));
+        }
+      }
+    });
   }
 
   /** Gives all nodes their time again, because nobody can answer while the store is away. */

@@ -112,12 +112,11 @@ public final class FailoverWarmup {
   /** A node without resources is likely to get many later. */
   private List<ResourceDefinition> samples() {
     return IntStream.range(0, MAX_RESOURCES)
-        .mapToObj(
-            i ->
-                Resource.whileOpen("sample" + i, activation -> () -> {})
-                    .prefers(options.node(), i % 2)
-                    .build()
-                    .definition())
+        .mapToObj(i ->
+            Resource.whileOpen("sample" + i, activation -> () -> {})
+                .prefers(options.node(), i % 2)
+                .build()
+                .definition())
         .toList();
   }
 

@@ -51,11 +51,10 @@ final class Departures {
     }
     // Not by time alone: the clock of an earlier DC may have been far ahead.
     Instant beginning = history.entries().get(0).at();
-    all.replaceAll(
-        one ->
-            named.containsKey(one.node()) && one.at().isAfter(latest.apply(one.node()))
-                ? new DepartedNode(one.node(), latest.apply(one.node()), one.log())
-                : one);
+    all.replaceAll(one ->
+        named.containsKey(one.node()) && one.at().isAfter(latest.apply(one.node()))
+            ? new DepartedNode(one.node(), latest.apply(one.node()), one.log())
+            : one);
     all.removeIf(one -> one.at().isBefore(beginning) || one.at().isAfter(latest.apply(one.node())));
     int size = all.stream().mapToInt(Departures::size).sum();
     for (int i = 0; size > ROOM; i++) {

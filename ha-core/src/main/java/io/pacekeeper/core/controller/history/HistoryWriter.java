@@ -133,12 +133,11 @@ public final class HistoryWriter {
         succeeded.computeIfAbsent(attempt.number(), number -> new ArrayList<>()).add(attempt);
       }
     }
-    succeeded.forEach(
-        (number, all) -> {
-          TransitionNotes moved = TransitionNotes.succeeded(number, all, documents.wall());
-          add(moved.notes());
-          moved.moves().forEach(out::publish);
-        });
+    succeeded.forEach((number, all) -> {
+      TransitionNotes moved = TransitionNotes.succeeded(number, all, documents.wall());
+      add(moved.notes());
+      moved.moves().forEach(out::publish);
+    });
   }
 
   private TransitionNotes describe(

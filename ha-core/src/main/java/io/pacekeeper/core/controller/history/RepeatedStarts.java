@@ -159,18 +159,17 @@ final class RepeatedStarts {
       List<Note> notes,
       List<ClusterEvent> told) {
     Withheld attempt = new Withheld(number.token(), new ArrayList<>(notes), new ArrayList<>(told));
-    orders.forEach(
-        (node, document) -> {
-          for (OrderedAction action : document.actions()) {
-            Map<String, FailedStart> nodes = failing.get(action.resource());
-            if (nodes != null
-                && action.token() == number.token()
-                && action.operation() == Operation.START) {
-              nodes.computeIfPresent(
-                  node, (same, one) -> new FailedStart(one.token(), one.at(), attempt));
-            }
-          }
-        });
+    orders.forEach((node, document) -> {
+      for (OrderedAction action : document.actions()) {
+        Map<String, FailedStart> nodes = failing.get(action.resource());
+        if (nodes != null
+            && action.token() == number.token()
+            && action.operation() == Operation.START) {
+          nodes.computeIfPresent(
+              node, (same, one) -> new FailedStart(one.token(), one.at(), attempt));
+        }
+      }
+    });
   }
 
   private void sumUp(Instant at, List<Note> notes) {

@@ -66,25 +66,21 @@ final class ReportComparison {
   /** A new DC may find the last report of a lost node, whose resources have run elsewhere since. */
   private void findLaterActivations() {
     Map<String, Instant> latest = new HashMap<>();
-    homes.forEach(
-        (resource, home) -> {
-          ActivationLog log = Objects.requireNonNull(seen.get(home.node())).log();
-          if (log != null && log.stamp() != null) {
-            latest.put(resource, log.stamp().at());
-          }
-        });
-    seen.forEach(
-        (node, report) -> {
-          for (LoggedActivation activation :
-              report.log() == null ? List.<LoggedActivation>of() : report.log().activations()) {
-            if (activation
-                .from()
-                .isAfter(latest.getOrDefault(activation.resource(), Instant.MAX))) {
-              latest.put(activation.resource(), activation.from());
-              homes.put(activation.resource(), new Home(node, lastToken(activation.resource())));
-            }
-          }
-        });
+    homes.forEach((resource, home) -> {
+      ActivationLog log = Objects.requireNonNull(seen.get(home.node())).log();
+      if (log != null && log.stamp() != null) {
+        latest.put(resource, log.stamp().at());
+      }
+    });
+    seen.forEach((node, report) -> {
+      for (LoggedActivation activation :
+          report.log() == null ? List.<LoggedActivation>of() : report.log().activations()) {
+        if (activation.from().isAfter(latest.getOrDefault(activation.resource(), Instant.MAX))) {
+          latest.put(activation.resource(), activation.from());
+          homes.put(activation.resource(), new Home(node, lastToken(activation.resource())));
+        }
+      }
+    });
   }
 
   private void compare(
@@ -96,24 +92,22 @@ final class ReportComparison {
     boolean same = before != null && before.incarnation().equals(report.incarnation());
     report
         .resources()
-        .forEach(
-            (resource, state) -> {
-              if (state.phase() == ResourceState.Phase.STARTED) {
-                homes.merge(
-                    resource,
-                    new Home(node, state.token()),
-                    (known, one) -> known.token() > one.token() ? known : one);
-                repeats.started(resource, node, state.token(), at, failures);
-              }
-              ResourceState then =
-                  before == null || !same ? null : before.resources().get(resource);
-              Failure failure = state.failure();
-              if (failure != null
-                  && !isKnown(failure, then)
-                  && !repeats.failed(resource, node, state, failure, at, failures)) {
-                failures.add(failed(node, resource, failure, state.failcount(), at));
-              }
-            });
+        .forEach((resource, state) -> {
+          if (state.phase() == ResourceState.Phase.STARTED) {
+            homes.merge(
+                resource,
+                new Home(node, state.token()),
+                (known, one) -> known.token() > one.token() ? known : one);
+            repeats.started(resource, node, state.token(), at, failures);
+          }
+          ResourceState then = before == null || !same ? null : before.resources().get(resource);
+          Failure failure = state.failure();
+          if (failure != null
+              && !isKnown(failure, then)
+              && !repeats.failed(resource, node, state, failure, at, failures)) {
+            failures.add(failed(node, resource, failure, state.failcount(), at));
+          }
+        });
   }
 
   /** A failure stays the same when its next attempt becomes due. */

@@ -174,15 +174,10 @@ public final class TransitionNotes {
   /** Returns the events that tell of the moves. */
   List<ClusterEvent> moves() {
     List<ClusterEvent> events = new ArrayList<>();
-    moved.forEach(
-        (move, resources) ->
-            events.add(
-                new ClusterEvent.ResourcesMoved(
-                    resources,
-                    move.from(),
-                    move.to(),
-                    move.reason().cause(),
-                    move.reason().text())));
+    moved.forEach((move, resources) ->
+        events.add(
+            new ClusterEvent.ResourcesMoved(
+                resources, move.from(), move.to(), move.reason().cause(), move.reason().text())));
     return events;
   }
 

@@ -150,12 +150,11 @@ final class HostTakeover {
       former
           .probes()
           .results()
-          .forEach(
-              (id, result) -> {
-                if (result == Probe.INSTALLED) {
-                  started.addAll(ExternalStates.instances(profile.definition(id)));
-                }
-              });
+          .forEach((id, result) -> {
+            if (result == Probe.INSTALLED) {
+              started.addAll(ExternalStates.instances(profile.definition(id)));
+            }
+          });
     }
     return started;
   }

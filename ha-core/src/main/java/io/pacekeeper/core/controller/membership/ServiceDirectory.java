@@ -174,9 +174,8 @@ public final class ServiceDirectory {
 
   private static List<ActiveInstance> published(Map<String, MemberDocument> members) {
     List<ActiveInstance> found = new ArrayList<>();
-    members.forEach(
-        (node, member) ->
-            member.published().forEach((name, values) -> found.add(instance(name, node, values))));
+    members.forEach((node, member) ->
+        member.published().forEach((name, values) -> found.add(instance(name, node, values))));
     found.sort(ORDER);
     return found;
   }
@@ -199,13 +198,12 @@ public final class ServiceDirectory {
   private static Map<String, ReportDocument> reports(
       Documents documents, Map<String, MemberDocument> members) {
     ImmutableMap.Builder<String, ReportDocument> reports = ImmutableMap.builder();
-    members.forEach(
-        (node, member) -> {
-          ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
-          if (report != null && report.incarnation().equals(member.incarnation())) {
-            reports.put(node, report);
-          }
-        });
+    members.forEach((node, member) -> {
+      ReportDocument report = documents.get(DocumentKey.report(node), ReportDocument.class);
+      if (report != null && report.incarnation().equals(member.incarnation())) {
+        reports.put(node, report);
+      }
+    });
     return reports.build();
   }
 
@@ -233,25 +231,24 @@ public final class ServiceDirectory {
     Set<List<?>> published = new HashSet<>();
     found.forEach(one -> published.add(List.of(one.node(), one.instance())));
     ResourceDefinition definition = located.definitions().get(resource);
-    reports.forEach(
-        (node, report) ->
-            forEachActive(
-                report,
-                resource,
-                (name, state) -> {
-                  if (!report.publishing().contains(name)
-                      && !published.contains(List.of(node, InstanceName.instance(name)))) {
-                    found.add(
-                        instance(
-                            name,
-                            node,
-                            PublishedValues.nothing(
-                                state,
-                                definition == null
-                                    ? ResourceDefinition.ofDefaults(resource)
-                                    : definition)));
-                  }
-                }));
+    reports.forEach((node, report) ->
+        forEachActive(
+            report,
+            resource,
+            (name, state) -> {
+              if (!report.publishing().contains(name)
+                  && !published.contains(List.of(node, InstanceName.instance(name)))) {
+                found.add(
+                    instance(
+                        name,
+                        node,
+                        PublishedValues.nothing(
+                            state,
+                            definition == null
+                                ? ResourceDefinition.ofDefaults(resource)
+                                : definition)));
+              }
+            }));
     found.sort(ORDER);
     return List.copyOf(found);
   }
@@ -280,22 +277,20 @@ public final class ServiceDirectory {
 
     List<Optional<ShardOwner>> owners =
         new ArrayList<>(Collections.nCopies(kind.numbers(), Optional.empty()));
-    reports.forEach(
-        (node, report) -> {
-          String address = address(Objects.requireNonNull(located.members().get(node)));
-          boolean local = node.equals(self);
-          forEachActive(
-              report,
-              resource,
-              (name, state) -> {
-                int shard = InstanceName.isNumbered(name) ? InstanceName.instance(name) : -1;
-                if (shard >= 0 && shard < owners.size() && isNewer(state, owners.get(shard))) {
-                  owners.set(
-                      shard,
-                      Optional.of(new ShardOwner(shard, node, address, state.token(), local)));
-                }
-              });
-        });
+    reports.forEach((node, report) -> {
+      String address = address(Objects.requireNonNull(located.members().get(node)));
+      boolean local = node.equals(self);
+      forEachActive(
+          report,
+          resource,
+          (name, state) -> {
+            int shard = InstanceName.isNumbered(name) ? InstanceName.instance(name) : -1;
+            if (shard >= 0 && shard < owners.size() && isNewer(state, owners.get(shard))) {
+              owners.set(
+                  shard, Optional.of(new ShardOwner(shard, node, address, state.token(), local)));
+            }
+          });
+    });
     return owners;
   }
 
@@ -323,13 +318,12 @@ public final class ServiceDirectory {
     report
         .resources()
         .subMap(resource, resource + ';')
-        .forEach(
-            (name, state) -> {
-              if (InstanceName.resource(name).equals(resource)
-                  && (state.phase() == Phase.STARTED || state.outdated())) {
-                action.accept(name, state);
-              }
-            });
+        .forEach((name, state) -> {
+          if (InstanceName.resource(name).equals(resource)
+              && (state.phase() == Phase.STARTED || state.outdated())) {
+            action.accept(name, state);
+          }
+        });
   }
 
   private static ActiveInstance instance(

@@ -183,22 +183,20 @@ public final class AdministratorRequests {
     services
         .manualOperations()
         .takeResults()
-        .forEach(
-            (request, result) -> {
-              if (open.remove(request) != null) {
-                answer(request, result.done(), result.text(), now);
-              }
-            });
+        .forEach((request, result) -> {
+          if (open.remove(request) != null) {
+            answer(request, result.done(), result.text(), now);
+          }
+        });
     Predicate<Map.Entry<String, Long>> late = entry -> now.nanos() - entry.getValue() >= 0;
     open.entrySet().stream()
         .filter(late)
-        .forEach(
-            entry ->
-                answer(
-                    entry.getKey(),
-                    false,
-                    "it did not finish within " + TIMEOUT.toMinutes() + " minutes",
-                    now));
+        .forEach(entry ->
+            answer(
+                entry.getKey(),
+                false,
+                "it did not finish within " + TIMEOUT.toMinutes() + " minutes",
+                now));
     open.entrySet().removeIf(late);
     boolean may = reads.isConnected() && reads.hasRead() && speaksForNode();
     if (!answers.isEmpty() && may && !writing && now.nanos() - writeAtNanos >= 0) {

@@ -24,13 +24,12 @@ final class AgentNotifications {
     boolean sameLists = Objects.equals(told.transition(), now.transition());
     return CloneChanges.between(new CloneView(before, sameLists ? told.planned() : List.of()), now)
         .stream()
-        .map(
-            news ->
-                new Callback.Notify(
-                    news,
-                    news.when() == Notification.When.BEFORE
-                        ? now.lists()
-                        : after(news.operation(), told.lists(), happened, now)))
+        .map(news ->
+            new Callback.Notify(
+                news,
+                news.when() == Notification.When.BEFORE
+                    ? now.lists()
+                    : after(news.operation(), told.lists(), happened, now)))
         .toList();
   }
 
@@ -38,12 +37,11 @@ final class AgentNotifications {
   private static Peer asFound(Peer peer, CloneView now) {
     boolean found =
         now.active().stream()
-            .anyMatch(
-                one ->
-                    one.token() == LocalResource.FOUND
-                        && one.node().equals(peer.node())
-                        && one.name().equals(peer.name())
-                        && one.promotion() <= LocalResource.FOUND);
+            .anyMatch(one ->
+                one.token() == LocalResource.FOUND
+                    && one.node().equals(peer.node())
+                    && one.name().equals(peer.name())
+                    && one.promotion() <= LocalResource.FOUND);
     return found
         ? new Peer(
             peer.name(),
@@ -63,11 +61,10 @@ final class AgentNotifications {
     return new CloneTransition(
         announced.active(),
         announced.steps().stream()
-            .filter(
-                step ->
-                    step.operation() != operation
-                        || !open.contains(step)
-                        || happened.steps().contains(step))
+            .filter(step ->
+                step.operation() != operation
+                    || !open.contains(step)
+                    || happened.steps().contains(step))
             .toList());
   }
 }

@@ -117,13 +117,12 @@ final class AwaitedGraces {
 
   /** Has the starts read again whose time has come. */
   void advance(Moment now) {
-    waiting.forEach(
-        (own, wait) -> {
-          if (wait.readAtNanos != Long.MAX_VALUE && now.nanos() - wait.readAtNanos >= 0) {
-            wait.readAtNanos = Long.MAX_VALUE;
-            own.readAgain();
-          }
-        });
+    waiting.forEach((own, wait) -> {
+      if (wait.readAtNanos != Long.MAX_VALUE && now.nanos() - wait.readAtNanos >= 0) {
+        wait.readAtNanos = Long.MAX_VALUE;
+        own.readAgain();
+      }
+    });
   }
 
   /** Returns what the status says of the waits. */

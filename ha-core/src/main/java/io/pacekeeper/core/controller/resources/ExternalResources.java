@@ -101,12 +101,11 @@ public final class ExternalResources {
     if (!before.resources().equals(duties.resources())) {
       before
           .resources()
-          .forEach(
-              (id, definition) -> {
-                if (results.get(id) == Probe.PENDING) {
-                  formerDuties.put(id, definition);
-                }
-              });
+          .forEach((id, definition) -> {
+            if (results.get(id) == Probe.PENDING) {
+              formerDuties.put(id, definition);
+            }
+          });
     }
     formerDuties.replaceAll((id, definition) -> duties.newest(definition));
     formerDuties.keySet().removeIf(id -> !duties.isLeftToOthers(id));

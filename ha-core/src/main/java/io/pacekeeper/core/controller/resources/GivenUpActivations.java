@@ -77,10 +77,9 @@ final class GivenUpActivations {
   boolean advance(Map<String, LocalResource> services, Moment now) {
     return releases
         .entrySet()
-        .removeIf(
-            entry ->
-                now.nanos() - entry.getValue().untilNanos() >= 0
-                    || isBack(services.get(entry.getKey()), entry.getValue()));
+        .removeIf(entry ->
+            now.nanos() - entry.getValue().untilNanos() >= 0
+                || isBack(services.get(entry.getKey()), entry.getValue()));
   }
 
   private static boolean isBack(@Nullable LocalResource service, Release release) {

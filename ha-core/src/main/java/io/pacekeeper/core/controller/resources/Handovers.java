@@ -105,10 +105,9 @@ final class Handovers {
   /** Forgets the states whose stop the newest orders do not name. */
   void forgetUnwanted() {
     kept.entrySet()
-        .removeIf(
-            one ->
-                table.ordered.getOrDefault(new After(Operation.STOP, one.getKey()), 0L)
-                    != one.getValue().token());
+        .removeIf(one ->
+            table.ordered.getOrDefault(new After(Operation.STOP, one.getKey()), 0L)
+                != one.getValue().token());
   }
 
   /** Returns the states of the resources that have stopped. */

@@ -130,11 +130,10 @@ public final class HeldGraces {
 
   /** Has all runs interrupted at the end of the lease. Their graces only put off the halt. */
   public void askToEnd() {
-    held.forEach(
-        (job, one) -> {
-          one.asked = true;
-          tell(job, one);
-        });
+    held.forEach((job, one) -> {
+      one.asked = true;
+      tell(job, one);
+    });
   }
 
   /** Ends all graces. Call it only while the lease leaves time for the stops. */
@@ -156,13 +155,12 @@ public final class HeldGraces {
   /** Returns what a node that ends has to say of them. */
   public List<String> describeUnsavedEnds() {
     return unsavedEnds.values().stream()
-        .map(
-            end ->
-                "job %s could not store that its run for %s has ended as %s, so that run will count as crashed"
-                    .formatted(
-                        end.resource(),
-                        JobStatusKey.DUE.in(end.values()),
-                        JobStatusKey.RESULT.in(end.values())))
+        .map(end ->
+            "job %s could not store that its run for %s has ended as %s, so that run will count as crashed"
+                .formatted(
+                    end.resource(),
+                    JobStatusKey.DUE.in(end.values()),
+                    JobStatusKey.RESULT.in(end.values())))
         .toList();
   }
 

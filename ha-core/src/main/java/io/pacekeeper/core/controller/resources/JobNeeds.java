@@ -34,10 +34,9 @@ record JobNeeds(LocalResourceTable table, ConstraintGraph graph) {
    */
   boolean lacksItsShard(LocalResource job, LocalResources.Conditions given) {
     return needs(job)
-        .anyMatch(
-            need ->
-                given.definitions().apply(need.resource()).isGloballyUnique()
-                    && instances(need).findAny().isEmpty());
+        .anyMatch(need ->
+            given.definitions().apply(need.resource()).isGloballyUnique()
+                && instances(need).findAny().isEmpty());
   }
 
   private Stream<Act> needs(LocalResource job) {
@@ -48,10 +47,9 @@ record JobNeeds(LocalResourceTable table, ConstraintGraph graph) {
         .filter(one -> one.attribute().equals(RuleText.NODE_NAME))
         .map(DetailedColocation::basic)
         .filter(one -> one.score() >= Score.INFINITY && startsAfter(job, one.with()))
-        .flatMap(
-            one ->
-                graph.groups().named(one.with()).stream()
-                    .map(id -> Act.reaching(id, one.withRole() == Role.PROMOTED)));
+        .flatMap(one ->
+            graph.groups().named(one.with()).stream()
+                .map(id -> Act.reaching(id, one.withRole() == Role.PROMOTED)));
   }
 
   private boolean startsAfter(LocalResource job, String service) {

@@ -94,20 +94,18 @@ public final class LocalJobs {
    */
   public Duration longestTiedStop(EffectiveResources effective) {
     Set<String> here = new HashSet<>();
-    table.services.forEach(
-        (name, service) -> {
-          if (service.isPossiblyActive()) {
-            here.add(InstanceName.resource(name));
-          }
-        });
+    table.services.forEach((name, service) -> {
+      if (service.isPossiblyActive()) {
+        here.add(InstanceName.resource(name));
+      }
+    });
     ConstraintGraph graph = effective.graph();
     return effective.definitions().values().stream()
         .filter(job -> job.handling().job() && graph.isTied(job.id()))
-        .filter(
-            job ->
-                here.contains(job.id())
-                    || graph.endingAfter(List.of(job.id())).stream()
-                        .anyMatch(act -> here.contains(act.resource())))
+        .filter(job ->
+            here.contains(job.id())
+                || graph.endingAfter(List.of(job.id())).stream()
+                    .anyMatch(act -> here.contains(act.resource())))
         .map(job -> job.stop().timeout())
         .max(Comparator.naturalOrder())
         .orElse(Duration.ZERO);

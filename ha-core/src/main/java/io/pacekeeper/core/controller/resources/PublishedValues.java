@@ -35,17 +35,16 @@ public final class PublishedValues {
   SortedMap<String, Published> shown(
       Map<String, LocalResource> services, Function<String, ResourceDefinition> definitions) {
     SortedMap<String, Published> shown = new TreeMap<>();
-    all.forEach(
-        (id, values) -> {
-          LocalResource service = services.get(id);
-          values.keySet().removeIf(grant -> !isHeld(service, grant));
-          if (service != null && service.phase() == Phase.STARTED && !service.isToStop()) {
-            Published published = published(service, definitions.apply(service.resource), values);
-            if (!published.values().isEmpty()) {
-              shown.put(id, published);
-            }
-          }
-        });
+    all.forEach((id, values) -> {
+      LocalResource service = services.get(id);
+      values.keySet().removeIf(grant -> !isHeld(service, grant));
+      if (service != null && service.phase() == Phase.STARTED && !service.isToStop()) {
+        Published published = published(service, definitions.apply(service.resource), values);
+        if (!published.values().isEmpty()) {
+          shown.put(id, published);
+        }
+      }
+    });
     all.values().removeIf(Map::isEmpty);
     return shown;
   }

@@ -24,16 +24,15 @@ final class LastNodes {
   private LastNodes(ConfigDocument config) {
     config
         .applications()
-        .forEach(
-            (name, application) -> {
-              if (!name.equals(ConfigDocument.ADMINISTRATOR)) {
-                resources.addAll(application.resources().keySet());
-                settings.addAll(KnownNode.settings(application));
-              }
-              application.resources().values().stream()
-                  .filter(one -> one.agent() != null)
-                  .forEach(one -> agents.add(one.id()));
-            });
+        .forEach((name, application) -> {
+          if (!name.equals(ConfigDocument.ADMINISTRATOR)) {
+            resources.addAll(application.resources().keySet());
+            settings.addAll(KnownNode.settings(application));
+          }
+          application.resources().values().stream()
+              .filter(one -> one.agent() != null)
+              .forEach(one -> agents.add(one.id()));
+        });
   }
 
   /** Returns their names, given all nodes that the cluster lists. */

@@ -223,16 +223,15 @@ public final class LastPrimaries {
   private boolean hasInstance(LastPrimary last) {
     String id = last.resource();
     return living().entrySet().stream()
-        .anyMatch(
-            node -> {
-              ResourceState state = state(id, node.getKey());
-              boolean hasRun = state.failure() != null || state.promotion().replicaScore() != null;
-              return state.phase().isPossiblyActive()
-                  || (hasRun
-                      && wasMemberWith(node.getKey(), last)
-                      && isUsable(node.getValue())
-                      && isWanted(id));
-            });
+        .anyMatch(node -> {
+          ResourceState state = state(id, node.getKey());
+          boolean hasRun = state.failure() != null || state.promotion().replicaScore() != null;
+          return state.phase().isPossiblyActive()
+              || (hasRun
+                  && wasMemberWith(node.getKey(), last)
+                  && isUsable(node.getValue())
+                  && isWanted(id));
+        });
   }
 
   /**
@@ -254,9 +253,8 @@ public final class LastPrimaries {
   private boolean hasSurvivor(LastPrimary last) {
     return living().keySet().stream()
         .map(node -> state(last.resource(), node))
-        .anyMatch(
-            state ->
-                state.phase() == ResourceState.Phase.STARTED && state.token() < last.awaitedFrom());
+        .anyMatch(state ->
+            state.phase() == ResourceState.Phase.STARTED && state.token() < last.awaitedFrom());
   }
 
   private boolean hasOnlyNewNames(LastPrimary last) {

@@ -34,13 +34,12 @@ final class NamedNodes {
     }
     config
         .participation()
-        .forEach(
-            (node, participation) -> {
-              Participation.Wish wish = participation.wish();
-              if (!participation.enabled() || (wish != null && !wish.started())) {
-                named.add(node);
-              }
-            });
+        .forEach((node, participation) -> {
+          Participation.Wish wish = participation.wish();
+          if (!participation.enabled() || (wish != null && !wish.started())) {
+            named.add(node);
+          }
+        });
     config
         .overrides()
         .values()

@@ -116,17 +116,16 @@ public final class DocumentCache implements Documents {
     }
     entries
         .entrySet()
-        .removeIf(
-            entry -> {
-              boolean gone =
-                  interest.includes(entry.getKey())
-                      && !present.contains(entry.getKey())
-                      && entry.getValue().learned <= mark;
-              if (gone) {
-                news.put(entry.getKey(), News.CONTENT);
-              }
-              return gone;
-            });
+        .removeIf(entry -> {
+          boolean gone =
+              interest.includes(entry.getKey())
+                  && !present.contains(entry.getKey())
+                  && entry.getValue().learned <= mark;
+          if (gone) {
+            news.put(entry.getKey(), News.CONTENT);
+          }
+          return gone;
+        });
     return news;
   }
 

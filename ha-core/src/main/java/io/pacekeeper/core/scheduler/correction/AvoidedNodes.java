@@ -75,9 +75,8 @@ final class AvoidedNodes {
    */
   private static Cib withoutOpenOrders(Cib cib) {
     SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
-    nodes.replaceAll(
-        (name, node) ->
-            node.withResources(Maps.filterValues(node.resources(), state -> !isOrdered(state))));
+    nodes.replaceAll((name, node) ->
+        node.withResources(Maps.filterValues(node.resources(), state -> !isOrdered(state))));
     return cib.withNodes(nodes);
   }
 
@@ -175,15 +174,14 @@ final class AvoidedNodes {
   /** Supposes that the attempts under way succeed, which ends their bans. */
   private static Cib started(Cib cib) {
     SortedMap<String, NodeState> nodes = new TreeMap<>(cib.nodes());
-    nodes.replaceAll(
-        (name, node) ->
-            node.withResources(
-                Maps.transformValues(
-                    node.resources(),
-                    state ->
-                        state.retry() != null && ReportedResources.failcount(state) == 0
-                            ? new ResourceState(Phase.STARTED, state.token(), 0, null)
-                            : state)));
+    nodes.replaceAll((name, node) ->
+        node.withResources(
+            Maps.transformValues(
+                node.resources(),
+                state ->
+                    state.retry() != null && ReportedResources.failcount(state) == 0
+                        ? new ResourceState(Phase.STARTED, state.token(), 0, null)
+                        : state)));
     return cib.withNodes(nodes);
   }
 }

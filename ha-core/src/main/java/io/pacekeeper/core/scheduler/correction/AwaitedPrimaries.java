@@ -58,9 +58,8 @@ final class AwaitedPrimaries {
         waiting.stream().map(replica -> PrimaryChoice.ban(index, r, replica, Role.PROMOTED)),
         waiting.stream()
             .filter(replica -> !awaited.contains(replica.node()))
-            .flatMap(
-                replica ->
-                    replicas.leaders().stream()
-                        .map(leader -> PrimaryChoice.ban(index, leader, replica, Role.STARTED))));
+            .flatMap(replica ->
+                replicas.leaders().stream()
+                    .map(leader -> PrimaryChoice.ban(index, leader, replica, Role.STARTED))));
   }
 }

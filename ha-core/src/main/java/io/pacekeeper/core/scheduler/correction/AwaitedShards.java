@@ -83,19 +83,16 @@ final class AwaitedShards {
   /** Returns the cluster in which the starts of these shards that are under way have succeeded. */
   private static Cib started(SchedulingResult decided, Set<Integer> shards) {
     SortedMap<String, NodeState> nodes = new TreeMap<>(decided.cib().nodes());
-    nodes.replaceAll(
-        (name, node) ->
-            node.withResources(
-                Maps.transformEntries(
-                    node.resources(),
-                    (instance, state) ->
-                        (state.phase() == Phase.STARTING || state.phase() == Phase.UNKNOWN)
-                                && shards.contains(
-                                    decided
-                                        .decisionIndex()
-                                        .resource(InstanceName.resource(instance)))
-                            ? state.with(Phase.STARTED)
-                            : state)));
+    nodes.replaceAll((name, node) ->
+        node.withResources(
+            Maps.transformEntries(
+                node.resources(),
+                (instance, state) ->
+                    (state.phase() == Phase.STARTING || state.phase() == Phase.UNKNOWN)
+                            && shards.contains(
+                                decided.decisionIndex().resource(InstanceName.resource(instance)))
+                        ? state.with(Phase.STARTED)
+                        : state)));
     return decided.cib().withNodes(nodes);
   }
 }

@@ -67,9 +67,8 @@ final class LosingMoves {
         .forEach(start -> started.add(start.name()));
     return decided.steps().stream()
         .filter(step -> step.operation() == Operation.STOP && decided.isVoluntary(step))
-        .filter(
-            step ->
-                FailedStarts.isWanted(decided.decisionIndex(), decided.reported(), step.resource()))
+        .filter(step ->
+            FailedStarts.isWanted(decided.decisionIndex(), decided.reported(), step.resource()))
         .filter(step -> started.count(step.name()) < stopped.count(step.name()))
         .collect(Collectors.toSet());
   }
@@ -81,9 +80,8 @@ final class LosingMoves {
     boolean byRoom = decisionIndex.options.placement().countsCapacity();
     List<Integer> direct =
         decided.steps().stream()
-            .filter(
-                step ->
-                    lost.contains(step) || (byRoom && !step.ends() && nodes.contains(step.node())))
+            .filter(step ->
+                lost.contains(step) || (byRoom && !step.ends() && nodes.contains(step.node())))
             .map(Step::resource)
             .toList();
     return decisionIndex.tiedTo(direct, r -> true);

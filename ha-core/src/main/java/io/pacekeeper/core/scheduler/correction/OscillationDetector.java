@@ -206,12 +206,10 @@ final class OscillationDetector {
     List<Step> back =
         ordered(meanwhile).stream()
             .filter(step -> step.operation() == Operation.START)
-            .filter(
-                step ->
-                    stops.stream()
-                        .anyMatch(
-                            stop ->
-                                stop.node() == step.node() && stop.resource() == step.resource()))
+            .filter(step ->
+                stops.stream()
+                    .anyMatch(
+                        stop -> stop.node() == step.node() && stop.resource() == step.resource()))
             .toList();
     steps.addAll(back);
     return steps;
@@ -242,14 +240,13 @@ final class OscillationDetector {
     Map<Placement, Phase> placements = new HashMap<>();
     for (NodeState node : cib.nodes().values()) {
       node.resources()
-          .forEach(
-              (name, state) -> {
-                if (state.phase().isPossiblyActive()) {
-                  boolean promoted = state.promotion().stage() == Stage.PROMOTED;
-                  placements.put(new Placement(name, node.name(), false), state.phase());
-                  placements.put(new Placement(name, node.name(), promoted), state.phase());
-                }
-              });
+          .forEach((name, state) -> {
+            if (state.phase().isPossiblyActive()) {
+              boolean promoted = state.promotion().stage() == Stage.PROMOTED;
+              placements.put(new Placement(name, node.name(), false), state.phase());
+              placements.put(new Placement(name, node.name(), promoted), state.phase());
+            }
+          });
     }
     return placements;
   }

@@ -151,11 +151,10 @@ public final class PrimaryChoice {
     decided
         .cib()
         .resources()
-        .forEach(
-            (id, definition) ->
-                definition.locations().stream()
-                    .skip(cib.resources().getOrDefault(id, definition).locations().size())
-                    .forEach(ban -> added.add(new ResourceLocation(ID, id, ban, null))));
+        .forEach((id, definition) ->
+            definition.locations().stream()
+                .skip(cib.resources().getOrDefault(id, definition).locations().size())
+                .forEach(ban -> added.add(new ResourceLocation(ID, id, ban, null))));
     return added;
   }
 
@@ -290,11 +289,10 @@ public final class PrimaryChoice {
   private boolean isBetterThanRestart(Replica replica) {
     return primaries.stream()
         .filter(Replica::isOusted)
-        .anyMatch(
-            one ->
-                one.isActive()
-                    ? one.isStarted() && !one.isPromoted() && one.score() < replica.score()
-                    : one.failsToStart());
+        .anyMatch(one ->
+            one.isActive()
+                ? one.isStarted() && !one.isPromoted() && one.score() < replica.score()
+                : one.failsToStart());
   }
 
   /** Returns whether the score of a copy is unknown until its start has ended. */
@@ -509,9 +507,8 @@ public final class PrimaryChoice {
     } else if (primaries.isEmpty()) {
       return lacks && !outdone().isEmpty() && others.removeIf(Replica::isStarted);
     } else if (!isOusted()) {
-      return primaries.removeIf(
-          replica ->
-              !isUnrated(replica) && !promotes(trial, replica) && (lacks || replica.isPromoted()));
+      return primaries.removeIf(replica ->
+          !isUnrated(replica) && !promotes(trial, replica) && (lacks || replica.isPromoted()));
     }
     List<Replica> successors = successors();
     if (successors.isEmpty()

@@ -60,11 +60,9 @@ final class RunningStarts {
 
   private static List<Step> interrupting(SchedulingResult decided) {
     return decided.steps().stream()
-        .filter(
-            step ->
-                decided.isVoluntary(step)
-                    && isUnderWay(
-                        decided.decisionIndex().nodes.get(step.node()).resource(step.name())))
+        .filter(step ->
+            decided.isVoluntary(step)
+                && isUnderWay(decided.decisionIndex().nodes.get(step.node()).resource(step.name())))
         .toList();
   }
 

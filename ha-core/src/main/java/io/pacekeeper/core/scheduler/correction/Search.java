@@ -77,9 +77,8 @@ public final class Search {
   /** The corrections for facts that the engine learns too late. They also apply to each trial. */
   private static List<Correction> hindsight() {
     return List.of(
-        Correction.once(
-            (decided, search) ->
-                new VacatedNodes(decided.decisionIndex(), search).improve(decided)),
+        Correction.once((decided, search) ->
+            new VacatedNodes(decided.decisionIndex(), search).improve(decided)),
         // Blocked starts come first, since a restart that only they cause is needless.
         Correction.once(CloneCorrections::blockStarts),
         Correction.once(AwaitedShards::pauseBalance),

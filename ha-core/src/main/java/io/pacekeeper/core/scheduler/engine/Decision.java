@@ -326,13 +326,12 @@ public final class Decision {
     Set<Step> reached = new HashSet<>(StepOrder.reachable(steps));
     ignoresApart = true;
     before.clear();
-    stepOf.forEach(
-        (action, step) -> {
-          if (!reached.contains(step)) {
-            Set<Step> needed = before(action);
-            step.after().removeIf(first -> !needed.contains(first) && !roomWaits.has(first, step));
-          }
-        });
+    stepOf.forEach((action, step) -> {
+      if (!reached.contains(step)) {
+        Set<Step> needed = before(action);
+        step.after().removeIf(first -> !needed.contains(first) && !roomWaits.has(first, step));
+      }
+    });
   }
 
   /** Returns the engine's working set. */

@@ -193,10 +193,8 @@ public record EngineShards(DecisionIndex decisionIndex, ReportedResources report
             .max()
             .orElse(0);
     return reported.of(r).failures().stream()
-            .filter(
-                one ->
-                    one.node() == decisionIndex.node(node.name())
-                        && one.failcount() >= Score.INFINITY)
+            .filter(one ->
+                one.node() == decisionIndex.node(node.name()) && one.failcount() >= Score.INFINITY)
             .filter(one -> node.resource(one.name()).token() > lastSuccess || cameAfterStart(one))
             .filter(one -> reported.places(r, one.name()).stream().anyMatch(this::works))
             .count()

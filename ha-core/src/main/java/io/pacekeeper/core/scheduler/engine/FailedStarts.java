@@ -95,13 +95,12 @@ public record FailedStarts(SchedulingResult decided) {
       int r) {
     return bans(decisionIndex, reported, nodes, r).stream()
         .filter(bans -> missing(decisionIndex, decision, r, bans.get(0).name()) > 0)
-        .flatMap(
-            bans ->
-                bans.stream()
-                    .filter(ban -> !ban.retry().due())
-                    .map(ban -> ban.retry().at().truncatedTo(ChronoUnit.SECONDS))
-                    .max(Comparator.naturalOrder())
-                    .stream())
+        .flatMap(bans ->
+            bans.stream()
+                .filter(ban -> !ban.retry().due())
+                .map(ban -> ban.retry().at().truncatedTo(ChronoUnit.SECONDS))
+                .max(Comparator.naturalOrder())
+                .stream())
         .min(Comparator.naturalOrder())
         .orElse(null);
   }
@@ -162,10 +161,9 @@ public record FailedStarts(SchedulingResult decided) {
     DecisionIndex decisionIndex = decided.decisionIndex();
     return IntStream.range(0, decisionIndex.resources.size())
         .filter(r -> isWanted(decisionIndex, decided.reported(), r))
-        .anyMatch(
-            r ->
-                lacksInstances(decisionIndex, decided.decision(), r)
-                    || decided.decision().promoted(r) < promotions(decisionIndex.resources.get(r)));
+        .anyMatch(r ->
+            lacksInstances(decisionIndex, decided.decision(), r)
+                || decided.decision().promoted(r) < promotions(decisionIndex.resources.get(r)));
   }
 
   private static int promotions(ResourceDefinition definition) {

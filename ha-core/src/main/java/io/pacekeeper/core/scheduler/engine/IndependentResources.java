@@ -196,18 +196,17 @@ final class IndependentResources {
     }
     WorkingNode[] nodes = new WorkingNode[scores.length];
     working.nodes().forEach(node -> nodes[decisionIndex.node(node.name())] = node);
-    working.setBeforeAssignment(
-        next -> {
-          int first = turn;
-          for (; turn < turns.size() && (next == null || precedes(turns.get(turn), next)); turn++) {
-            place(turns.get(turn), nodes);
-          }
-          if (next == null) {
-            last = turns.subList(first, turn);
-          } else if (first < turn) {
-            before.put(next, turns.subList(first, turn));
-          }
-        });
+    working.setBeforeAssignment(next -> {
+      int first = turn;
+      for (; turn < turns.size() && (next == null || precedes(turns.get(turn), next)); turn++) {
+        place(turns.get(turn), nodes);
+      }
+      if (next == null) {
+        last = turns.subList(first, turn);
+      } else if (first < turn) {
+        before.put(next, turns.subList(first, turn));
+      }
+    });
   }
 
   private boolean precedes(int r, WorkingResource other) {

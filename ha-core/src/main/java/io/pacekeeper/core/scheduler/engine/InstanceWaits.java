@@ -124,15 +124,13 @@ final class InstanceWaits {
         any ->
             members(one.resource()).stream()
                 .map(decisionIndex::graphId)
-                .flatMap(
-                    id ->
-                        decisionIndex
-                            .graph
-                            .ties(id, Edge.class)
-                            .filter(
-                                edge ->
-                                    members(other.resource())
-                                        .contains(decisionIndex.resource(edge.other(id)))))
+                .flatMap(id ->
+                    decisionIndex
+                        .graph
+                        .ties(id, Edge.class)
+                        .filter(edge ->
+                            members(other.resource())
+                                .contains(decisionIndex.resource(edge.other(id)))))
                 .toList());
   }
 
@@ -166,11 +164,10 @@ final class InstanceWaits {
   private boolean hasFailed(int r, String name) {
     return members(r).stream()
         .map(member -> decisionIndex.engineName(member, name))
-        .anyMatch(
-            part ->
-                decisionIndex.nodes.stream()
-                    .map(node -> node.resource(part))
-                    .anyMatch(state -> state.failure() != null || FailedStarts.isLifted(state)));
+        .anyMatch(part ->
+            decisionIndex.nodes.stream()
+                .map(node -> node.resource(part))
+                .anyMatch(state -> state.failure() != null || FailedStarts.isLifted(state)));
   }
 
   /** The engine puts all stops of a clone and its dependents before all their starts. */
@@ -190,11 +187,10 @@ final class InstanceWaits {
 
   private boolean isApart(Step stop, Step start) {
     return ties(start, stop).stream()
-        .anyMatch(
-            edge ->
-                edge instanceof Edge.Colocation apart
-                    ? !apart.attracts()
-                    : edge.first().activates() != edge.then().activates());
+        .anyMatch(edge ->
+            edge instanceof Edge.Colocation apart
+                ? !apart.attracts()
+                : edge.first().activates() != edge.then().activates());
   }
 
   private Set<Integer> withNeeds(int r) {
@@ -221,9 +217,8 @@ final class InstanceWaits {
 
   private Stream<Place> goingOn(int r) {
     return reported.of(r).active().stream()
-        .filter(
-            place ->
-                place.phase() == Phase.STARTED && !stops.containsEntry(place.name(), place.node()));
+        .filter(place ->
+            place.phase() == Phase.STARTED && !stops.containsEntry(place.name(), place.node()));
   }
 
   private boolean isPlainClone(int r) {

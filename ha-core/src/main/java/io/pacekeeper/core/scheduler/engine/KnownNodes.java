@@ -196,13 +196,12 @@ final class KnownNodes {
       var node = decisionIndex.nodes.get(n);
       Map<String, Integer> scores = facts.get(n).promotionScores;
       node.lastingScores()
-          .forEach(
-              (name, score) -> {
-                if (InstanceName.isOf(name, decisionIndex.resources.get(r).id())
-                    && !node.resource(name).phase().isPossiblyActive()) {
-                  scores.putIfAbsent(decisionIndex.engineName(r, name), score);
-                }
-              });
+          .forEach((name, score) -> {
+            if (InstanceName.isOf(name, decisionIndex.resources.get(r).id())
+                && !node.resource(name).phase().isPossiblyActive()) {
+              scores.putIfAbsent(decisionIndex.engineName(r, name), score);
+            }
+          });
     }
   }
 

@@ -113,9 +113,8 @@ public final class PendingStepFilter {
     boolean alike = decisionIndex.resources.get(step.resource()).isAnonymousClone();
     return step.ends()
         && stuck.stream()
-            .anyMatch(
-                other ->
-                    other.name().equals(step.name()) && (!alike || other.node() == step.node()));
+            .anyMatch(other ->
+                other.name().equals(step.name()) && (!alike || other.node() == step.node()));
   }
 
   private boolean waits(Step step) {
@@ -151,11 +150,10 @@ public final class PendingStepFilter {
         && decisionIndex.nodes.stream()
             .filter(node -> node.membership() == Membership.ONLINE)
             .flatMap(node -> node.instances(definition.id()))
-            .anyMatch(
-                state ->
-                    state.phase() == Phase.STARTED
-                        && state.promotion().stage() == Stage.PROMOTING
-                        && !state.waitsToBegin());
+            .anyMatch(state ->
+                state.phase() == Phase.STARTED
+                    && state.promotion().stage() == Stage.PROMOTING
+                    && !state.waitsToBegin());
   }
 
   /** Returns whether a step would join a role that it avoids, and that has not ended yet. */
@@ -178,14 +176,13 @@ public final class PendingStepFilter {
         decisionIndex.groupOf(r) != null && step.operation() == Operation.START;
     return reported.of(r).active().stream()
         .filter(place -> place.node() == step.node() && place.isPromoted())
-        .anyMatch(
-            place ->
-                place.hasFailedToDemote()
-                    || (startsBesideGroup
-                        && !ends(place, step, Operation.DEMOTE)
-                        && !decision
-                            .assigned(r)
-                            .contains(new Decision.Assigned(place.name(), place.node(), true))));
+        .anyMatch(place ->
+            place.hasFailedToDemote()
+                || (startsBesideGroup
+                    && !ends(place, step, Operation.DEMOTE)
+                    && !decision
+                        .assigned(r)
+                        .contains(new Decision.Assigned(place.name(), place.node(), true))));
   }
 
   /** A supposed instance keeps its colocated resources running, but lets none start beside it. */
@@ -225,17 +222,16 @@ public final class PendingStepFilter {
         .filter(node -> node.membership() == Membership.ONLINE)
         .flatMap(node -> node.instances(id))
         .filter(state -> !state.isUnprobed() && state.failedProbe() == null)
-        .anyMatch(
-            state ->
-                switch (action) {
-                  case START -> state.phase() == Phase.STARTING || state.phase() == Phase.UNKNOWN;
-                  case STOP -> state.phase() == Phase.STOPPING;
-                  case PROMOTE ->
-                      state.promotion().stage() == Stage.PROMOTING
-                          || state.promotion().stage() == Stage.UNKNOWN;
-                  case DEMOTE -> state.promotion().stage() == Stage.DEMOTING;
-                  case MONITOR -> false;
-                });
+        .anyMatch(state ->
+            switch (action) {
+              case START -> state.phase() == Phase.STARTING || state.phase() == Phase.UNKNOWN;
+              case STOP -> state.phase() == Phase.STOPPING;
+              case PROMOTE ->
+                  state.promotion().stage() == Stage.PROMOTING
+                      || state.promotion().stage() == Stage.UNKNOWN;
+              case DEMOTE -> state.promotion().stage() == Stage.DEMOTING;
+              case MONITOR -> false;
+            });
   }
 
   /** Returns whether the action that an order puts first is still to come. */
@@ -257,21 +253,19 @@ public final class PendingStepFilter {
     if (!ActionOrder.activates(step.operation())) {
       // A stop waits only for a running operation, because that has a timeout.
       return reported.of(first).active().stream()
-          .anyMatch(
-              place ->
-                  (!here || place.node() == step.node())
-                      && (role == Role.PROMOTED
-                          ? place.promotion().stage() == Stage.PROMOTING
-                          : place.phase() == Phase.STARTING));
+          .anyMatch(place ->
+              (!here || place.node() == step.node())
+                  && (role == Role.PROMOTED
+                      ? place.promotion().stage() == Stage.PROMOTING
+                      : place.phase() == Phase.STARTING));
     }
-    return wait.failsWithout(
-        act -> {
-          int one = decisionIndex.resource(act.resource());
-          if (!wait.needed() && isBlockedEverywhere(reported.of(one))) {
-            return false;
-          }
-          return isAwaited(one, role, here, step.node()) || (wait.needed() && isMissing(one, role));
-        });
+    return wait.failsWithout(act -> {
+      int one = decisionIndex.resource(act.resource());
+      if (!wait.needed() && isBlockedEverywhere(reported.of(one))) {
+        return false;
+      }
+      return isAwaited(one, role, here, step.node()) || (wait.needed() && isMissing(one, role));
+    });
   }
 
   /**
@@ -462,15 +456,12 @@ public final class PendingStepFilter {
     if (role == Role.PROMOTED) {
       return places.stream().anyMatch(Place::isPromoted)
           && places.stream()
-              .noneMatch(
-                  place ->
-                      place.phase() == Phase.STARTED
-                          && place.promotion().stage() == Stage.PROMOTED);
+              .noneMatch(place ->
+                  place.phase() == Phase.STARTED && place.promotion().stage() == Stage.PROMOTED);
     }
-    places.removeIf(
-        place ->
-            !isStarted(first, place)
-                && decision.instanceWaits().isDispensable(first, place.name(), place.node(), node));
+    places.removeIf(place ->
+        !isStarted(first, place)
+            && decision.instanceWaits().isDispensable(first, place.name(), place.node(), node));
     long started = places.stream().filter(place -> isStarted(first, place)).count();
     boolean enough = cloning != null && cloning.min() > 0 && started >= cloning.min();
     if (cloning != null && cloning.min() == 0 && started > 0) {

@@ -52,12 +52,11 @@ final class RoomWaits {
         .forEach(this::addOn);
     waits.forEach((start, stops) -> start.after().addAll(stops));
     Set<Step> late = waits.isEmpty() ? Set.of() : SlowStops.holdUp(all, decisionIndex);
-    waits.forEach(
-        (start, stops) -> {
-          if (stops.stream().anyMatch(late::contains)) {
-            heldUp.add(start.name());
-          }
-        });
+    waits.forEach((start, stops) -> {
+      if (stops.stream().anyMatch(late::contains)) {
+        heldUp.add(start.name());
+      }
+    });
   }
 
   /** Returns whether a start needs the room of a stop. */
@@ -119,12 +118,11 @@ final class RoomWaits {
     Map<String, Long> free =
         new HashMap<>(Maps.transformValues(node.capacity(), Integer::longValue));
     node.resources()
-        .forEach(
-            (name, state) -> {
-              if (state.phase().isPossiblyActive()) {
-                add(free, decisionIndex.resource(name, state.phase()), -1);
-              }
-            });
+        .forEach((name, state) -> {
+          if (state.phase().isPossiblyActive()) {
+            add(free, decisionIndex.resource(name, state.phase()), -1);
+          }
+        });
     return free;
   }
 

@@ -132,11 +132,10 @@ public final class RunWaits {
             .map(Act::resource)
             .collect(Collectors.toSet());
     Set<Step> restarts = new HashSet<>();
-    jobs.forEach(
-        job ->
-            byResource.get(job.resource()).stream()
-                .filter(step -> !step.ends())
-                .forEach(restarts::add));
+    jobs.forEach(job ->
+        byResource.get(job.resource()).stream()
+            .filter(step -> !step.ends())
+            .forEach(restarts::add));
     for (Step step : StepOrder.reachable(steps)) {
       skip(ignored, step);
       if (!step.ends() && !definition(step).handling().job() && isMissing(step)) {
@@ -199,10 +198,9 @@ public final class RunWaits {
     return decisionIndex
         .graph
         .ties(id, Edge.Colocation.class)
-        .filter(
-            with ->
-                with.needed()
-                    && (definition(ending).cloning() == null || with.then().resource().equals(id)))
+        .filter(with ->
+            with.needed()
+                && (definition(ending).cloning() == null || with.then().resource().equals(id)))
         .flatMap(with -> byResource.get(decisionIndex.resource(with.other(id))).stream())
         .filter(one -> one.node() == ending.node());
   }

@@ -102,11 +102,10 @@ public record SchedulingResult(
   public Set<Placement> failovers() {
     return steps.stream()
         .filter(step -> step.operation() == Operation.PROMOTE)
-        .filter(
-            step -> {
-              List<Integer> last = nodesOfLastPrimaries(step.resource());
-              return !last.isEmpty() && !last.contains(step.node());
-            })
+        .filter(step -> {
+          List<Integer> last = nodesOfLastPrimaries(step.resource());
+          return !last.isEmpty() && !last.contains(step.node());
+        })
         .map(step -> new Placement(step.name(), decisionIndex.nodeName(step.node()), true))
         .collect(Collectors.toSet());
   }
@@ -115,11 +114,10 @@ public record SchedulingResult(
   public Set<Integer> nodesOf(Set<String> ids) {
     return ids.stream()
         .flatMap(id -> decisionIndex.members(id).stream())
-        .flatMap(
-            r ->
-                decisionIndex.resources.get(r).cloning() == null
-                    ? reported.of(r).active().stream().filter(Pins::runsWell).map(Place::node)
-                    : nodesOfLastPrimaries(r).stream())
+        .flatMap(r ->
+            decisionIndex.resources.get(r).cloning() == null
+                ? reported.of(r).active().stream().filter(Pins::runsWell).map(Place::node)
+                : nodesOfLastPrimaries(r).stream())
         .collect(Collectors.toSet());
   }
 

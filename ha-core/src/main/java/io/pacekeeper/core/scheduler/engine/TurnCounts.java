@@ -52,16 +52,15 @@ public final class TurnCounts {
    * placed.
    */
   public void update(Recording pass) {
-    pass.counts.forEach(
-        (name, now) -> {
-          int turn = Objects.requireNonNull(turns.get(name));
-          for (int i = turn + 1; i < sums.length; i += i & -i) {
-            for (int n = 0; n < now.length; n++) {
-              sums[i][n] += now[n] - counts[turn][n];
-            }
-          }
-          counts[turn] = now;
-        });
+    pass.counts.forEach((name, now) -> {
+      int turn = Objects.requireNonNull(turns.get(name));
+      for (int i = turn + 1; i < sums.length; i += i & -i) {
+        for (int n = 0; n < now.length; n++) {
+          sums[i][n] += now[n] - counts[turn][n];
+        }
+      }
+      counts[turn] = now;
+    });
   }
 
   /**
@@ -70,17 +69,16 @@ public final class TurnCounts {
    */
   public void addTo(WorkingSet working) {
     int[] counted = {0};
-    working.setBeforeAssignment(
-        next -> {
-          Integer turn = next == null ? Integer.valueOf(turns.size()) : turns.get(next.id());
-          if (turn != null) {
-            for (WorkingNode node : working.nodes()) {
-              int lacking = before(turn, node.index()) - before(counted[0], node.index());
-              node.setResourceCount(node.resourceCount() + lacking);
-            }
-            counted[0] = turn + 1;
-          }
-        });
+    working.setBeforeAssignment(next -> {
+      Integer turn = next == null ? Integer.valueOf(turns.size()) : turns.get(next.id());
+      if (turn != null) {
+        for (WorkingNode node : working.nodes()) {
+          int lacking = before(turn, node.index()) - before(counted[0], node.index());
+          node.setResourceCount(node.resourceCount() + lacking);
+        }
+        counted[0] = turn + 1;
+      }
+    });
   }
 
   private int before(int turn, int node) {

@@ -454,9 +454,8 @@ public final class Explainer {
         .waitsOf(Act.reaching(decisionIndex.graphId(resource), false))
         // A shard waits only for the members with its own number.
         .filter(wait -> wait.activates() && !(shard && wait.origin() == Origin.GROUP))
-        .filter(
-            wait ->
-                wait.alternatives().isEmpty() || wait.failsWithout(one -> !runs(one.resource())))
+        .filter(wait ->
+            wait.alternatives().isEmpty() || wait.failsWithout(one -> !runs(one.resource())))
         .map(wait -> wait.first().resource())
         .toList();
   }

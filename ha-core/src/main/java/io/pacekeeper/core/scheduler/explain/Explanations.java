@@ -48,9 +48,8 @@ public record Explanations(
   public List<String> lackingCapacity() {
     return IntStream.range(0, decided.decisionIndex().resources.size())
         .filter(r -> decided.reported().of(r).hold() == null)
-        .filter(
-            r ->
-                explained.decision().node(r) == DecisionIndex.NOWHERE && explained.lacksCapacity(r))
+        .filter(r ->
+            explained.decision().node(r) == DecisionIndex.NOWHERE && explained.lacksCapacity(r))
         .mapToObj(r -> decided.decisionIndex().resources.get(r).id())
         .toList();
   }

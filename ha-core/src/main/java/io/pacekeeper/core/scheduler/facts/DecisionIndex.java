@@ -156,12 +156,11 @@ public final class DecisionIndex {
     TreeSet<String> found = new TreeSet<>();
     for (NodeState node : nodes) {
       node.resources()
-          .forEach(
-              (name, state) -> {
-                if (state.phase().isPossiblyActive() && declared(name, state.phase()) < 0) {
-                  found.add(name);
-                }
-              });
+          .forEach((name, state) -> {
+            if (state.phase().isPossiblyActive() && declared(name, state.phase()) < 0) {
+              found.add(name);
+            }
+          });
     }
     for (String orphan : found) {
       orphans.put(orphan, resources.size());

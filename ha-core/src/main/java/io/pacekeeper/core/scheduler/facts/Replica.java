@@ -105,10 +105,9 @@ public record Replica(
    */
   public boolean hasFailedLately() {
     return states.stream()
-        .anyMatch(
-            state ->
-                state.failcount() > 0
-                    && (state.failure() == null || state.failure().onFail() != OnFail.IGNORE));
+        .anyMatch(state ->
+            state.failcount() > 0
+                && (state.failure() == null || state.failure().onFail() != OnFail.IGNORE));
   }
 
   /** Returns whether the last start has failed. Another attempt may be under way. */

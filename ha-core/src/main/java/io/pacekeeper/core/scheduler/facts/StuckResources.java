@@ -62,18 +62,17 @@ public final class StuckResources {
 
   private void hold() {
     Deque<Integer> open = new ArrayDeque<>();
-    decisionIndex.circles.forEach(
-        (id, circle) -> {
-          int r = decisionIndex.resource(id);
-          hold(
-              r,
-              "starts after itself: " + circle,
-              "remove one of the constraints that form the circle");
-          if (statuses[r].active().isEmpty()) {
-            missing.set(r);
-            open.add(r);
-          }
-        });
+    decisionIndex.circles.forEach((id, circle) -> {
+      int r = decisionIndex.resource(id);
+      hold(
+          r,
+          "starts after itself: " + circle,
+          "remove one of the constraints that form the circle");
+      if (statuses[r].active().isEmpty()) {
+        missing.set(r);
+        open.add(r);
+      }
+    });
     while (!open.isEmpty()) {
       int needed = open.remove();
       String id = decisionIndex.resources.get(needed).id();
@@ -117,12 +116,11 @@ public final class StuckResources {
             .graph
             .followers(id, Edge.class)
             .filter(edge -> edge.needed() && edge.failsWithout(one -> missing.get(number(one))))
-            .filter(
-                edge ->
-                    !edge.then().promotes()
-                        || (edge.binds()
-                            && statuses[number(edge.then())].active().stream()
-                                .anyMatch(Place::isPromoted)))
+            .filter(edge ->
+                !edge.then().promotes()
+                    || (edge.binds()
+                        && statuses[number(edge.then())].active().stream()
+                            .anyMatch(Place::isPromoted)))
             .map(edge -> edge.then().resource());
     return Stream.concat(constrained, decisionIndex.graph.groups().after(id).stream())
         .map(decisionIndex::resource)

@@ -48,13 +48,12 @@ public final class SupposedPlaces {
     this.orderedOn = orderedOn;
     SupposedInstances clones =
         new SupposedInstances(decisionIndex, Arrays.asList(statuses), blocked);
-    unprobedOn.forEach(
-        (r, nodes) -> {
-          instances.put(r, clones.of(r, nodes));
-          if (heldOn(r) != DecisionIndex.NOWHERE && !orderedOn.containsKey(r)) {
-            guesses.put(r, guess(r, nodes, partners(r)));
-          }
-        });
+    unprobedOn.forEach((r, nodes) -> {
+      instances.put(r, clones.of(r, nodes));
+      if (heldOn(r) != DecisionIndex.NOWHERE && !orderedOn.containsKey(r)) {
+        guesses.put(r, guess(r, nodes, partners(r)));
+      }
+    });
   }
 
   /** Returns where a resource counts as active, so that nothing that depends on it moves. */
@@ -88,11 +87,10 @@ public final class SupposedPlaces {
             && decisionIndex
                 .graph
                 .waitsOf(Act.reaching(decisionIndex.graphId(r), false))
-                .anyMatch(
-                    wait ->
-                        wait.activates()
-                            && wait.origin() != Origin.GROUP
-                            && with.contains(decisionIndex.resource(wait.first().resource()))));
+                .anyMatch(wait ->
+                    wait.activates()
+                        && wait.origin() != Origin.GROUP
+                        && with.contains(decisionIndex.resource(wait.first().resource()))));
   }
 
   private int heldOn(int r) {

@@ -213,13 +213,10 @@ class AdministratorRequestsTest {
     assertThat(calls).isEmpty();
     assertThat(answers())
         .hasSize(2)
-        .allSatisfy(
-            answer -> {
-              assertThat(answer.done()).isFalse();
-              assertThat(answer.text())
-                  .startsWith("the request was made at ")
-                  .contains("repeat it");
-            });
+        .allSatisfy(answer -> {
+          assertThat(answer.done()).isFalse();
+          assertThat(answer.text()).startsWith("the request was made at ").contains("repeat it");
+        });
   }
 
   @Test

@@ -212,9 +212,8 @@ class AdmissionWaitTest {
     pass(200);
     assertThat(cluster.orders().subList(before, cluster.orders().size()))
         .as("by the DC, which has")
-        .anyMatch(
-            orders ->
-                orders.actions().stream().anyMatch(action -> action.operation() == Operation.STOP));
+        .anyMatch(orders ->
+            orders.actions().stream().anyMatch(action -> action.operation() == Operation.STOP));
     busy.paused = false;
     pass(1000);
     assertThat(busy.active).isEmpty();
@@ -462,10 +461,9 @@ class AdmissionWaitTest {
     pass(100);
     assertThat(cluster.writes)
         .singleElement()
-        .satisfies(
-            write ->
-                assertThat(write.transaction().steps())
-                    .containsExactly(new Transaction.Create(DocumentKey.host("n1"), host("n1"))));
+        .satisfies(write ->
+            assertThat(write.transaction().steps())
+                .containsExactly(new Transaction.Create(DocumentKey.host("n1"), host("n1"))));
     Stored shown = cluster.store.get(DocumentKey.host("n1"));
     assertThat(shown).isNotNull();
     assertThat(shown.owner()).isEqualTo(node.session);

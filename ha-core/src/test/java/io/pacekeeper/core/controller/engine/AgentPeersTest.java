@@ -74,9 +74,8 @@ class AgentPeersTest {
   }
 
   private static void place(TinyHosts three, LocationConstraint location) {
-    three.configure(
-        config ->
-            config.withConstraints(List.of(new ResourceLocation("only", "db", location, null))));
+    three.configure(config ->
+        config.withConstraints(List.of(new ResourceLocation("only", "db", location, null))));
     three.pass(3);
   }
 

@@ -200,13 +200,12 @@ class AgentTransitionsTest {
     return hosts.answered.get(node).stream()
         .filter(call -> call.callback() instanceof Callback.Notify)
         .map(call -> (Callback.Notify) call.callback())
-        .map(
-            one ->
-                one.notification().when()
-                    + " "
-                    + one.notification().operation()
-                    + ": "
-                    + text(one.lists()))
+        .map(one ->
+            one.notification().when()
+                + " "
+                + one.notification().operation()
+                + ": "
+                + text(one.lists()))
         .toList();
   }
 

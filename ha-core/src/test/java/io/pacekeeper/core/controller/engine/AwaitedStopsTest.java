@@ -23,10 +23,8 @@ class AwaitedStopsTest {
   }
 
   private void maintenance(String name, boolean on) {
-    shop.configure(
-        it ->
-            GroupSettings.of(it)
-                .withOverrides(List.of(name), Map.of("maintenance", on ? "true" : "")));
+    shop.configure(it ->
+        GroupSettings.of(it).withOverrides(List.of(name), Map.of("maintenance", on ? "true" : "")));
     shop.pass(2);
   }
 

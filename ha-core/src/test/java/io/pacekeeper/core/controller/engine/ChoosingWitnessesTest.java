@@ -32,9 +32,8 @@ class ChoosingWitnessesTest {
   @Test
   void theLossOfAZoneLeavesAWitness() {
     TinyPeers peers = new TinyPeers(8);
-    peers.cluster.nodes.forEach(
-        (name, node) ->
-            node.tell(new Input.AttributeSet("zone", name.equals("n8") ? "west" : "east")));
+    peers.cluster.nodes.forEach((name, node) ->
+        node.tell(new Input.AttributeSet("zone", name.equals("n8") ? "west" : "east")));
     peers.pass(4);
 
     assertThat(peers.witnesses("n5")).containsExactly("n1", "n2", "n8");

@@ -183,13 +183,12 @@ class ClusterHistoryWritingTest {
     assertThat(entries())
         .filteredOn(entry -> entry.kind() == HistoryDocument.Kind.FAILURE)
         .singleElement()
-        .satisfies(
-            entry -> {
-              assertThat(entry.node()).isEqualTo(home.name);
-              assertThat(entry.resource()).isEqualTo("a");
-              assertThat(entry.text())
-                  .isEqualTo("monitor of a failed on " + home.name + ": no disk (failcount 1)");
-            });
+        .satisfies(entry -> {
+          assertThat(entry.node()).isEqualTo(home.name);
+          assertThat(entry.resource()).isEqualTo("a");
+          assertThat(entry.text())
+              .isEqualTo("monitor of a failed on " + home.name + ": no disk (failcount 1)");
+        });
   }
 
   @Test

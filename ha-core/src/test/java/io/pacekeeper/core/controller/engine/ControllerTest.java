@@ -205,11 +205,10 @@ class ControllerTest {
     second.connect();
     cluster.pass(Duration.ofSeconds(20));
     assertThat(second.events)
-        .anySatisfy(
-            event -> {
-              assertThat(event).isInstanceOf(ClusterEvent.JoinRefused.class);
-              assertThat(event.describe()).contains("n1.example", "pid 1");
-            });
+        .anySatisfy(event -> {
+          assertThat(event).isInstanceOf(ClusterEvent.JoinRefused.class);
+          assertThat(event.describe()).contains("n1.example", "pid 1");
+        });
     assertThat(second.active).isEmpty();
   }
 
@@ -264,15 +263,14 @@ class ControllerTest {
   private static Stream<DocumentKey> documents() {
     Stream<DocumentKey> ofNodes =
         Stream.of("n1", "n2")
-            .flatMap(
-                node ->
-                    Stream.of(
-                        DocumentKey.member(node),
-                        DocumentKey.lease(node),
-                        DocumentKey.orders(node),
-                        DocumentKey.report(node),
-                        DocumentKey.node(node),
-                        DocumentKey.fencing(node)));
+            .flatMap(node ->
+                Stream.of(
+                    DocumentKey.member(node),
+                    DocumentKey.lease(node),
+                    DocumentKey.orders(node),
+                    DocumentKey.report(node),
+                    DocumentKey.node(node),
+                    DocumentKey.fencing(node)));
     return Stream.concat(Stream.of(DocumentKey.CONFIG, DocumentKey.TERM), ofNodes);
   }
 

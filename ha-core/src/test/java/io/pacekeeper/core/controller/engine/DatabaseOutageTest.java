@@ -148,10 +148,8 @@ class DatabaseOutageTest {
     assertThat(history().subList(before, history().size()))
         .extracting(HistoryDocument.Entry::text)
         .hasSize(2)
-        .allMatch(
-            text ->
-                text.matches(
-                    "start of outbox failed \\d+ more times, last on n.: connection refused"));
+        .allMatch(text ->
+            text.matches("start of outbox failed \\d+ more times, last on n.: connection refused"));
     assertThat(NODES.stream().flatMap(node -> cluster.node(node).events.stream()))
         .as("the events, of which the log leaves out the repeats")
         .hasOnlyElementsOfTypes(

@@ -600,10 +600,9 @@ class DeviceFencingTest {
     cluster.pass(timeout);
     assertThat(again.events)
         .noneMatch(ClusterEvent.Joined.class::isInstance)
-        .anyMatch(
-            event ->
-                event instanceof ClusterEvent.JoinDelayed delayed
-                    && delayed.promised().compareTo(timeout) > 0);
+        .anyMatch(event ->
+            event instanceof ClusterEvent.JoinDelayed delayed
+                && delayed.promised().compareTo(timeout) > 0);
 
     cluster.pass(Duration.ofSeconds(15));
     assertThat(again.events).anyMatch(ClusterEvent.Joined.class::isInstance);

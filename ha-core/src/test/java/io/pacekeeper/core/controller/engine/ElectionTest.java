@@ -46,13 +46,10 @@ class ElectionTest {
 
   private List<Write> elections() {
     return cluster.writes.stream()
-        .filter(
-            write ->
-                write.transaction().steps().stream()
-                    .anyMatch(
-                        step ->
-                            step.key().equals(DocumentKey.TERM)
-                                && !(step instanceof Transaction.Check)))
+        .filter(write ->
+            write.transaction().steps().stream()
+                .anyMatch(step ->
+                    step.key().equals(DocumentKey.TERM) && !(step instanceof Transaction.Check)))
         .toList();
   }
 

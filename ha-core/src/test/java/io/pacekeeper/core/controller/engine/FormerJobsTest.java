@@ -38,10 +38,9 @@ class FormerJobsTest {
     List<String> ledger = List.of("x".repeat(JobRecord.MAX_LEDGER_BYTES));
     List<DocumentKey> gone =
         IntStream.range(0, 10).mapToObj(i -> DocumentKey.checkpoints("gone" + i)).toList();
-    gone.forEach(
-        key ->
-            shop.cluster.write(
-                key, new CheckpointsDocument(1, OF_A_JOB, null, null, 0, ledger, List.of(), null)));
+    gone.forEach(key ->
+        shop.cluster.write(
+            key, new CheckpointsDocument(1, OF_A_JOB, null, null, 0, ledger, List.of(), null)));
 
     shop.pass(610);
 

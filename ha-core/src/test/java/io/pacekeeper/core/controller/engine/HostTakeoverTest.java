@@ -167,10 +167,9 @@ class HostTakeoverTest {
     dies(agent("address"), TinyHosts.MACHINE);
     hosts.start("n2", new Machine("other", "other", "net"));
     assertThat(hosts.cluster.node("n2").events)
-        .anyMatch(
-            event ->
-                event.describe().contains("on another machine or container named n2.example")
-                    && event.describe().contains("pk fence confirm n2"));
+        .anyMatch(event ->
+            event.describe().contains("on another machine or container named n2.example")
+                && event.describe().contains("pk fence confirm n2"));
 
     hosts.cluster.write(DocumentKey.lease("n2"), hosts.cluster.lease("n2").dead(Host.OFF));
     hosts.failCallsFor("n2");

@@ -74,10 +74,8 @@ class InstanceForEachNodeTest {
     shop.leave("n3");
     shop.pass(35);
 
-    shop.configure(
-        it ->
-            it.withOverrides(
-                new TreeMap<>(Map.of("shard", new TreeMap<>(Map.of("clone-max", "3"))))));
+    shop.configure(it ->
+        it.withOverrides(new TreeMap<>(Map.of("shard", new TreeMap<>(Map.of("clone-max", "3"))))));
     shop.pass(2);
 
     assertThat(shop.known()).containsExactly("n1", "n2");

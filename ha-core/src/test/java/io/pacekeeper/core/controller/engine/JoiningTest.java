@@ -319,13 +319,12 @@ class JoiningTest {
     pass(3000);
     assertThat(second.active).containsOnlyKeys("a");
     assertThat(second.events)
-        .anyMatch(
-            event ->
-                event
-                    .describe()
-                    .equals(
-                        "n1: the configuration was missing: it is created again from the"
-                            + " declarations of this node"));
+        .anyMatch(event ->
+            event
+                .describe()
+                .equals(
+                    "n1: the configuration was missing: it is created again from the"
+                        + " declarations of this node"));
   }
 
   @Test

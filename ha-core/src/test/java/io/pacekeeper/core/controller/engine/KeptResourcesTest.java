@@ -72,10 +72,8 @@ class KeptResourcesTest {
   }
 
   private void takePart(boolean enabled) {
-    hosts.configure(
-        config ->
-            config.withParticipation(
-                new TreeMap<>(Map.of("n1", new Participation(enabled, null)))));
+    hosts.configure(config ->
+        config.withParticipation(new TreeMap<>(Map.of("n1", new Participation(enabled, null)))));
   }
 
   private void endLease() {

@@ -55,15 +55,14 @@ class LeavingTest {
     pass(1000);
     isReleased(node);
     assertThat(cluster.writes)
-        .anyMatch(
-            write ->
-                write
-                    .keys()
-                    .equals(
-                        java.util.List.of(
-                            DocumentKey.report("n1"),
-                            DocumentKey.lease("n1"),
-                            DocumentKey.member("n1"))));
+        .anyMatch(write ->
+            write
+                .keys()
+                .equals(
+                    java.util.List.of(
+                        DocumentKey.report("n1"),
+                        DocumentKey.lease("n1"),
+                        DocumentKey.member("n1"))));
     assertThat(cluster.home("a").name).isEqualTo("n2");
   }
 

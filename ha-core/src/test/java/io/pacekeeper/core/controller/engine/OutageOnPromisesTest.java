@@ -125,9 +125,8 @@ class OutageOnPromisesTest {
     long killAt = peers.node("n1").watchdog.killAtNanos();
     peers.sent.clear();
 
-    late.forEach(
-        ask ->
-            peers.node("n1").tell(new Input.FromPeer(ask.from().equals(n1) ? ask.answer() : ask)));
+    late.forEach(ask ->
+        peers.node("n1").tell(new Input.FromPeer(ask.from().equals(n1) ? ask.answer() : ask)));
     peers.pass(1);
 
     assertThat(peers.node("n1").watchdog.killAtNanos())
@@ -150,13 +149,12 @@ class OutageOnPromisesTest {
   void anOutageDoesNotCountAsTimeInWhichANodeFailedToAnswerItsOrders() {
     peers.configure(config -> DeclaredProperties.set(config, "cluster-delay", "5s"));
     List.of("n2", "n3", "n4")
-        .forEach(
-            node ->
-                peers.node(node).fate =
-                    write ->
-                        TinyStore.keys(write).contains(DocumentKey.report(node))
-                            ? Fate.LOST
-                            : Fate.DONE);
+        .forEach(node ->
+            peers.node(node).fate =
+                write ->
+                    TinyStore.keys(write).contains(DocumentKey.report(node))
+                        ? Fate.LOST
+                        : Fate.DONE);
     peers.configure(config -> DeclaredProperties.set(config, "stop-all-resources", "true"));
     peers.storeGoesAway();
     peers.pass(100);

@@ -127,12 +127,11 @@ class SuccessionPlanTest {
     assertThat(cluster.read(DocumentKey.HISTORY, HistoryDocument.class).entries())
         .filteredOn(entry -> entry.kind() == HistoryDocument.Kind.MOVE)
         .singleElement()
-        .satisfies(
-            move ->
-                assertThat(move.text())
-                    .startsWith(
-                        resource + " moves from " + victim + " to " + cluster.home(resource).name)
-                    .endsWith(victim + " was lost"));
+        .satisfies(move ->
+            assertThat(move.text())
+                .startsWith(
+                    resource + " moves from " + victim + " to " + cluster.home(resource).name)
+                .endsWith(victim + " was lost"));
     assertThat(cluster.store).doesNotContainKey(DocumentKey.plan(victim));
   }
 
@@ -251,12 +250,10 @@ class SuccessionPlanTest {
     assertThat(cluster.writes)
         .filteredOn(write -> write.touches(Kind.ORDERS))
         .hasSizeGreaterThan(1)
-        .allSatisfy(
-            write ->
-                assertThat(write.transaction().steps())
-                    .anyMatch(
-                        step ->
-                            step instanceof Transaction.Set && step.key().kind() == Kind.ELECTED));
+        .allSatisfy(write ->
+            assertThat(write.transaction().steps())
+                .anyMatch(
+                    step -> step instanceof Transaction.Set && step.key().kind() == Kind.ELECTED));
   }
 
   @Test
@@ -287,9 +284,8 @@ class SuccessionPlanTest {
     survivor.paused = true;
     List<Input> heard =
         dc.inbox.stream()
-            .filter(
-                input ->
-                    !(input instanceof Input.Changed it && it.stored().key().kind() == Kind.ORDERS))
+            .filter(input ->
+                !(input instanceof Input.Changed it && it.stored().key().kind() == Kind.ORDERS))
             .toList();
     dc.inbox.clear();
     if (ordersAreDeleted) {

@@ -179,11 +179,10 @@ final class TinyCluster {
       late.clear();
       List<DocumentKey> gone =
           store.values().stream().filter(s -> s.owner() == session).map(Stored::key).toList();
-      gone.forEach(
-          key -> {
-            documents.delete(key);
-            hint(key);
-          });
+      gone.forEach(key -> {
+        documents.delete(key);
+        hint(key);
+      });
     }
 
     private boolean work() {

@@ -146,10 +146,8 @@ final class TinyHosts {
   }
 
   void override(String resource, String name, String value) {
-    configure(
-        config ->
-            config.withOverrides(
-                new TreeMap<>(Map.of(resource, new TreeMap<>(Map.of(name, value))))));
+    configure(config ->
+        config.withOverrides(new TreeMap<>(Map.of(resource, new TreeMap<>(Map.of(name, value))))));
   }
 
   void ticket(String name, TicketStatus status) {

@@ -112,22 +112,19 @@ final class TinyStore {
 
     boolean others =
         write.keys().stream()
-            .anyMatch(
-                key ->
-                    key.kind() == Kind.ORDERS
-                        || (key.kind() == Kind.LEASE && !key.node().equals(write.node())));
+            .anyMatch(key ->
+                key.kind() == Kind.ORDERS
+                    || (key.kind() == Kind.LEASE && !key.node().equals(write.node())));
     boolean provesDeath =
         write.transaction().steps().stream()
-            .map(
-                step ->
-                    step instanceof Transaction.Set set
-                        ? set.document()
-                        : step instanceof Transaction.Create create ? create.document() : null)
-            .anyMatch(
-                document ->
-                    document instanceof FencingDocument evidence
-                        && !evidence.confirmations().isEmpty()
-                        && Iterables.getLast(evidence.confirmations()).isBySuccessor());
+            .map(step ->
+                step instanceof Transaction.Set set
+                    ? set.document()
+                    : step instanceof Transaction.Create create ? create.document() : null)
+            .anyMatch(document ->
+                document instanceof FencingDocument evidence
+                    && !evidence.confirmations().isEmpty()
+                    && Iterables.getLast(evidence.confirmations()).isBySuccessor());
     if (others && !fenced && !provesDeath) {
       throw new AssertionError("not fenced by the term: " + write);
     }

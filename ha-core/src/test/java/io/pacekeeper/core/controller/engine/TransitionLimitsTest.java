@@ -47,11 +47,10 @@ class TransitionLimitsTest {
     Node one = cluster.add("n1", six);
     Node two = cluster.add("n2", six);
     List<Node> nodes = List.of(one, two);
-    nodes.forEach(
-        node -> {
-          node.holdsOperations = true;
-          node.connect();
-        });
+    nodes.forEach(node -> {
+      node.holdsOperations = true;
+      node.connect();
+    });
     pass(1000);
     return nodes;
   }

@@ -71,11 +71,10 @@ class WedgedNodeTest {
 
   private static boolean ends(Transaction transaction) {
     return transaction.steps().stream()
-        .anyMatch(
-            step ->
-                step instanceof Transaction.Set set
-                    && set.document() instanceof LeaseDocument lease
-                    && lease.state() == State.ENDING);
+        .anyMatch(step ->
+            step instanceof Transaction.Set set
+                && set.document() instanceof LeaseDocument lease
+                && lease.state() == State.ENDING);
   }
 
   private void untilEnded() {

@@ -23,10 +23,9 @@ class WithheldStartTest {
     shop.cluster.node("dc").paused = true;
 
     Set<String> ids = withheld ? Set.of("web") : Set.of();
-    shop.configure(
-        config ->
-            config.withApplications(
-                Maps.transformValues(config.applications(), one -> one.withholding(ids))));
+    shop.configure(config ->
+        config.withApplications(
+            Maps.transformValues(config.applications(), one -> one.withholding(ids))));
     node.finish(node.held.remove(0));
     shop.cluster.settle();
 

@@ -86,11 +86,10 @@ class LocalResourcesFailuresTest {
             new Effect.Publish(
                 new ClusterEvent.OperationFailed(
                     "n1", "a", Operation.START, Score.INFINITY, LATE_START, true)))
-        .allMatch(
-            effect ->
-                effect instanceof Effect.Publish told
-                    && told.event() instanceof ClusterEvent.OperationFailed failed
-                    && failed.timedOut());
+        .allMatch(effect ->
+            effect instanceof Effect.Publish told
+                && told.event() instanceof ClusterEvent.OperationFailed failed
+                && failed.timedOut());
     assertThat(bench.state("a").phase()).isEqualTo(Phase.FAILED);
     assertThat(bench.state("a").failure())
         .isEqualTo(failure(Operation.START, OnFail.RESTART, true, LATE_START));

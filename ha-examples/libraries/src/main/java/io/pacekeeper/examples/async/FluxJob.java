@@ -27,11 +27,10 @@ public class FluxJob {
     Duration perOrder = Duration.ofSeconds(5);
     CompletableFuture<?> done =
         orders
-            .concatMap(
-                order -> {
-                  run.throwIfAskedToEnd(); // Between two orders, so that none is left in flight.
-                  return sender.apply(order).timeout(perOrder);
-                })
+            .concatMap(order -> {
+              run.throwIfAskedToEnd(); // Between two orders, so that none is left in flight.
+              return sender.apply(order).timeout(perOrder);
+            })
             .then()
             .toFuture();
     // If a step throws an Error, Reactor may never complete the future. So when the run is

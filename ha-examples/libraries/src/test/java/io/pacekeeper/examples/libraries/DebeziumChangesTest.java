@@ -52,10 +52,9 @@ class DebeziumChangesTest extends BusyServiceContract {
     network.heal();
     await("the end of an engine that a silent database has kept alive")
         .atMost(Duration.ofSeconds(90))
-        .until(
-            () ->
-                Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().equals("debezium")));
+        .until(() ->
+            Thread.getAllStackTraces().keySet().stream()
+                .noneMatch(thread -> thread.getName().equals("debezium")));
     orders.dropSlot();
     settings = Orders.settings(network.connectString(), folder);
   }

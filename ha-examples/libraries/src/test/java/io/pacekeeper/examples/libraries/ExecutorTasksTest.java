@@ -39,12 +39,11 @@ class ExecutorTasksTest extends BusyServiceContract {
 
   private ExecutorTasks startWith(Runnable task) {
     var tasks =
-        new ExecutorTasks(
-            () -> {
-              running.set(true);
-              task.run();
-              running.set(false);
-            });
+        new ExecutorTasks(() -> {
+          running.set(true);
+          task.run();
+          running.set(false);
+        });
     tasks.start(activation);
     await().untilTrue(running);
     return tasks;

@@ -117,18 +117,16 @@ class H2DatabaseTest extends BusyServiceContract {
     }
 
     assertThat(RecordingFile.readAllEvents(events))
-        .filteredOn(
-            force ->
-                String.valueOf(force.getString("path")).contains(folder.getFileName().toString()))
+        .filteredOn(force ->
+            String.valueOf(force.getString("path")).contains(folder.getFileName().toString()))
         .hasSizeGreaterThanOrEqualTo(3);
   }
 
   private void execute(String sql) throws SQLException {
-    database.use(
-        connection -> {
-          try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-          }
-        });
+    database.use(connection -> {
+      try (Statement statement = connection.createStatement()) {
+        statement.execute(sql);
+      }
+    });
   }
 }

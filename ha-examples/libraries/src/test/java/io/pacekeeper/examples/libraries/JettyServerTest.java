@@ -137,12 +137,11 @@ class JettyServerTest extends BusyServiceContract {
 
   private JettyServer startWith(Runnable request) throws Exception {
     Handler slow =
-        Http.handler(
-            path -> {
-              running.set(true);
-              request.run();
-              running.set(false);
-            });
+        Http.handler(path -> {
+          running.set(true);
+          request.run();
+          running.set(false);
+        });
     var busy = new JettyServer(Http.address(port), slow);
     busy.start();
     await().pollInterval(Duration.ofMillis(10)).untilTrue(running);

@@ -132,11 +132,10 @@ class LostBackendTest {
   private void holdsFor(Duration time, Callable<Boolean> condition) {
     await()
         .pollInterval(Duration.ofMillis(500))
-        .failFast(
-            () -> {
-              assertThat(jvms).allMatch(Process::isAlive);
-              assertThat(condition.call()).as("the condition holds all the time").isTrue();
-            })
+        .failFast(() -> {
+          assertThat(jvms).allMatch(Process::isAlive);
+          assertThat(condition.call()).as("the condition holds all the time").isTrue();
+        })
         .during(time)
         .atMost(time.plusSeconds(30))
         .until(() -> true);
@@ -149,25 +148,23 @@ class LostBackendTest {
     await("work on " + nodes + " after " + after)
         .pollInterval(Duration.ofSeconds(1))
         .atMost(TWO_MINUTES.plusSeconds(10))
-        .untilAsserted(
-            () -> {
-              cluster.addOrder();
-              for (Example example : WITH_BACKEND) {
-                cluster.work(example).stream()
-                    .filter(piece -> piece.began() > began && nodes.contains(piece.node()))
-                    .findFirst()
-                    .ifPresent(piece -> took.put(example, Duration.ofNanos(piece.began() - began)));
-              }
-              assertThat(took).containsOnlyKeys(WITH_BACKEND);
-            });
-    took.forEach(
-        (example, time) ->
-            System.out.printf(
-                Locale.ROOT,
-                "| %s | works %.1f s after %s |%n",
-                example,
-                time.toMillis() / 1e3,
-                after));
+        .untilAsserted(() -> {
+          cluster.addOrder();
+          for (Example example : WITH_BACKEND) {
+            cluster.work(example).stream()
+                .filter(piece -> piece.began() > began && nodes.contains(piece.node()))
+                .findFirst()
+                .ifPresent(piece -> took.put(example, Duration.ofNanos(piece.began() - began)));
+          }
+          assertThat(took).containsOnlyKeys(WITH_BACKEND);
+        });
+    took.forEach((example, time) ->
+        System.out.printf(
+            Locale.ROOT,
+            "| %s | works %.1f s after %s |%n",
+            example,
+            time.toMillis() / 1e3,
+            after));
     return took;
   }
 }

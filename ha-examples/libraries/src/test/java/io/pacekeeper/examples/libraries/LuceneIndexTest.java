@@ -54,11 +54,10 @@ class LuceneIndexTest extends BusyServiceContract {
   protected void breakService() throws Exception {
     super.breakService();
     Files.delete(folder.resolve(IndexWriter.WRITE_LOCK_NAME));
-    assertThatThrownBy(
-        () -> {
-          index.add(Documents.of("lost"));
-          index.commit();
-        });
+    assertThatThrownBy(() -> {
+      index.add(Documents.of("lost"));
+      index.commit();
+    });
   }
 
   @Override

@@ -33,10 +33,9 @@ public class NightlyReport {
   public void write(JobRun run) throws SQLException {
     OffsetDateTime due = run.dueTime().atOffset(ZoneOffset.UTC);
     FencedDatabase.claim(source, run.activation())
-        .transaction(
-            db -> {
-              db.sql("delete from reports where due = ?").param(due).update();
-              return db.sql(COUNT).params(due, due.minusDays(1), due).update();
-            });
+        .transaction(db -> {
+          db.sql("delete from reports where due = ?").param(due).update();
+          return db.sql(COUNT).params(due, due.minusDays(1), due).update();
+        });
   }
 }

@@ -34,13 +34,12 @@ class Outbox {
 
   private static List<Message> oldest(JdbcClient db) {
     return db.sql("select * from outbox order by position limit 100")
-        .query(
-            (row, index) ->
-                new Message(
-                    row.getLong("position"),
-                    row.getString("tenant"),
-                    row.getLong("number"),
-                    row.getString("item")))
+        .query((row, index) ->
+            new Message(
+                row.getLong("position"),
+                row.getString("tenant"),
+                row.getLong("number"),
+                row.getString("item")))
         .list();
   }
 

@@ -61,11 +61,10 @@ public final class ThreeInstances {
     List<Instance> instances = new CopyOnWriteArrayList<>();
     Runtime.getRuntime()
         .addShutdownHook(
-            new Thread(
-                () -> {
-                  instances.forEach(Instance::stop);
-                  zooKeeper.close();
-                }));
+            new Thread(() -> {
+              instances.forEach(Instance::stop);
+              zooKeeper.close();
+            }));
     System.out.println("Three instances start, with their logs in " + FOLDER);
     for (int port : ports) {
       instances.add(Instance.start("shop" + (instances.size() + 1), port, FOLDER, store, database));

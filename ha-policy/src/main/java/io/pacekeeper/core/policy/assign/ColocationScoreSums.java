@@ -51,11 +51,10 @@ final class ColocationScoreSums {
     void watch(AllowedNodes table) {
       if (!watched) {
         watched = true;
-        table.watch(
-            () -> {
-              watched = false;
-              sums.forEach(ColocationScoreSum::forgetUsers);
-            });
+        table.watch(() -> {
+          watched = false;
+          sums.forEach(ColocationScoreSum::forgetUsers);
+        });
       }
     }
   }

@@ -78,11 +78,10 @@ final class RoomSurvey {
     List<WorkingNode> possible =
         usable.stream().filter(node -> isPossible(resource, node, needed)).toList();
     return possible.stream()
-        .filter(
-            node ->
-                cost(resource, node, needed) == Cost.NOTHING
-                    || possible.stream()
-                        .noneMatch(one -> isBetter(resource, scores, one, node, needed)))
+        .filter(node ->
+            cost(resource, node, needed) == Cost.NOTHING
+                || possible.stream()
+                    .noneMatch(one -> isBetter(resource, scores, one, node, needed)))
         .toList();
   }
 

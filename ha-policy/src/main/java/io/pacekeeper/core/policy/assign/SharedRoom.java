@@ -78,10 +78,9 @@ final class SharedRoom {
                 || working.colocations().stream().anyMatch(one -> !one.mandatory()));
     if (!displaces
         && takers.stream()
-            .noneMatch(
-                one ->
-                    isShard(one)
-                        || (one.has(ResourceFlag.SLOW_TO_STOP) && one.has(ResourceFlag.FAILED)))) {
+            .noneMatch(one ->
+                isShard(one)
+                    || (one.has(ResourceFlag.SLOW_TO_STOP) && one.has(ResourceFlag.FAILED)))) {
       takers.clear();
     }
   }
@@ -191,10 +190,9 @@ final class SharedRoom {
             .values()
             .stream()
             .filter(instances -> instances.stream().noneMatch(one -> one.assigned() == node))
-            .forEach(
-                instances ->
-                    capacity.addNeeds(
-                        held.computeIfAbsent(node, any -> capacity.nothing()), instances.get(0)));
+            .forEach(instances ->
+                capacity.addNeeds(
+                    held.computeIfAbsent(node, any -> capacity.nothing()), instances.get(0)));
       }
     }
   }
@@ -202,64 +200,54 @@ final class SharedRoom {
   private void setAsideFor(Set<WorkingResource> homeless, RoomSurvey survey) {
     Map<WorkingResource, Set<WorkingNode>> taken = new HashMap<>();
     byUnit(homeless.stream())
-        .forEach(
-            (unit, needed) -> {
-              WorkingResource lead = unit.children().isEmpty() ? unit : unit.children().get(0);
-              Set<WorkingNode> full =
-                  taken.computeIfAbsent(
-                      unit.top(),
-                      top ->
-                          new HashSet<>(top instanceof WorkingClone ? top.runningOn() : List.of()));
-              WorkingNode fixed = lead.assigned() != null ? lead.assigned() : home(lead);
-              List<WorkingNode> usable =
-                  usable(lead).stream()
-                      .filter(
-                          node ->
-                              (fixed == null ? !full.contains(node) : node == fixed)
-                                  && survey.cost(lead, node, needed)
-                                      != RoomSurvey.Cost.MOVES_OF_SERVICES)
-                      .toList();
-              survey
-                  .suitable(lead, node -> lead.allowed().score(node.index()), usable, needed)
-                  .stream()
-                  .max(Comparator.comparingInt(node -> lead.allowed().score(node.index())))
-                  .ifPresent(
-                      node -> {
-                        full.add(node);
-                        survey.addService(node, needed);
-                        take(node, needed);
-                      });
-            });
+        .forEach((unit, needed) -> {
+          WorkingResource lead = unit.children().isEmpty() ? unit : unit.children().get(0);
+          Set<WorkingNode> full =
+              taken.computeIfAbsent(
+                  unit.top(),
+                  top -> new HashSet<>(top instanceof WorkingClone ? top.runningOn() : List.of()));
+          WorkingNode fixed = lead.assigned() != null ? lead.assigned() : home(lead);
+          List<WorkingNode> usable =
+              usable(lead).stream()
+                  .filter(node ->
+                      (fixed == null ? !full.contains(node) : node == fixed)
+                          && survey.cost(lead, node, needed) != RoomSurvey.Cost.MOVES_OF_SERVICES)
+                  .toList();
+          survey.suitable(lead, node -> lead.allowed().score(node.index()), usable, needed).stream()
+              .max(Comparator.comparingInt(node -> lead.allowed().score(node.index())))
+              .ifPresent(node -> {
+                full.add(node);
+                survey.addService(node, needed);
+                take(node, needed);
+              });
+        });
   }
 
   /** Keeps from balance the room of services that are down for now, as between two attempts. */
   void setAsideForStopped() {
     byUnit(
             takers.stream()
-                .filter(
-                    one ->
-                        !(one.top() instanceof WorkingClone)
-                            && one.assigned() == null
-                            && (!isWanted(one) || usable(one).isEmpty())))
+                .filter(one ->
+                    !(one.top() instanceof WorkingClone)
+                        && one.assigned() == null
+                        && (!isWanted(one) || usable(one).isEmpty())))
         .values()
-        .forEach(
-            needed ->
-                working.nodes().stream()
-                    .filter(node -> node.available() && capacity.fits(node.index(), needed))
-                    .min((one, other) -> capacity.compare(one.index(), other.index()))
-                    .ifPresent(node -> take(node, needed)));
+        .forEach(needed ->
+            working.nodes().stream()
+                .filter(node -> node.available() && capacity.fits(node.index(), needed))
+                .min((one, other) -> capacity.compare(one.index(), other.index()))
+                .ifPresent(node -> take(node, needed)));
   }
 
   /** Sums up the needs of primitives by their groups. */
   private Map<WorkingResource, int[]> byUnit(Stream<? extends WorkingResource> primitives) {
     Map<WorkingResource, int[]> units = new LinkedHashMap<>();
-    primitives.forEach(
-        one ->
-            capacity.addNeeds(
-                units.computeIfAbsent(
-                    one.parent() instanceof WorkingGroup group ? group : one,
-                    any -> capacity.nothing()),
-                (WorkingPrimitive) one));
+    primitives.forEach(one ->
+        capacity.addNeeds(
+            units.computeIfAbsent(
+                one.parent() instanceof WorkingGroup group ? group : one,
+                any -> capacity.nothing()),
+            (WorkingPrimitive) one));
     return units;
   }
 

@@ -45,17 +45,16 @@ final class FailureAttributes {
     List<Entry> entries = new ArrayList<>(0);
     node.failCounts().forEach((name, count) -> entries.add(new Entry(name, new Tally(count, 0))));
     node.attributes()
-        .forEach(
-            (name, value) -> {
-              if (name.startsWith(COUNT)) {
-                Tally tally = new Tally(Words.score(value), 0);
-                add(entries, name.substring(COUNT.length()), tally);
-              } else if (name.startsWith(LAST)) {
-                Long time = Words.leadingInteger(value);
-                Tally tally = new Tally(0, time == null ? 0 : time);
-                add(entries, name.substring(LAST.length()), tally);
-              }
-            });
+        .forEach((name, value) -> {
+          if (name.startsWith(COUNT)) {
+            Tally tally = new Tally(Words.score(value), 0);
+            add(entries, name.substring(COUNT.length()), tally);
+          } else if (name.startsWith(LAST)) {
+            Long time = Words.leadingInteger(value);
+            Tally tally = new Tally(0, time == null ? 0 : time);
+            add(entries, name.substring(LAST.length()), tally);
+          }
+        });
     return new FailureAttributes(entries);
   }
 

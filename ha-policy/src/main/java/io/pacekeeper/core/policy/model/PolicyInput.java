@@ -52,11 +52,10 @@ public record PolicyInput(
 
   /** Returns the same cluster with other options and other nodes. */
   public PolicyInput with(List<AttributeSet> newOptions, List<NodeDefinition> newNodes) {
-    return changed(
-        copy -> {
-          copy.options = newOptions;
-          copy.nodes = newNodes;
-        });
+    return changed(copy -> {
+      copy.options = newOptions;
+      copy.nodes = newNodes;
+    });
   }
 
   /** Returns the same cluster with other tickets. */

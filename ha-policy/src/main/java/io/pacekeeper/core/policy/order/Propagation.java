@@ -62,11 +62,10 @@ final class Propagation {
       update(all.get(i));
       updateDeferred();
     }
-    shards.finish(
-        action -> {
-          updateNow(action);
-          updateDeferred();
-        });
+    shards.finish(action -> {
+      updateNow(action);
+      updateDeferred();
+    });
   }
 
   void updateDeferred() {

@@ -39,10 +39,9 @@ final class UnfencingUse {
   private static boolean asked(List<AttributeSet> sets) {
     for (AttributeSet set : sets) {
       if (set.attributes().stream()
-          .anyMatch(
-              attribute ->
-                  (attribute.name().equals("provides") || attribute.name().equals("requires"))
-                      && attribute.value().equals("unfencing"))) {
+          .anyMatch(attribute ->
+              (attribute.name().equals("provides") || attribute.name().equals("requires"))
+                  && attribute.value().equals("unfencing"))) {
         return true;
       }
     }

@@ -47,12 +47,12 @@ public final class Words {
       case "INFINITY", "+INFINITY" -> Score.INFINITY;
       case "-INFINITY" -> -Score.INFINITY;
       default ->
-        switch (text.toLowerCase(Locale.ROOT)) {
-          case "green" -> green;
-          case "yellow" -> yellow;
-          case "red" -> red;
-          default -> clamp(leadingInteger(text));
-        };
+          switch (text.toLowerCase(Locale.ROOT)) {
+            case "green" -> green;
+            case "yellow" -> yellow;
+            case "red" -> red;
+            default -> clamp(leadingInteger(text));
+          };
     };
   }
 

@@ -123,10 +123,8 @@ public record WhatIf(PolicyInput input, List<String> lines) {
     return input.nodes().stream()
         .filter(node -> node.name().equalsIgnoreCase(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown node '" + name + "'; known nodes: " + names()));
+        .orElseThrow(() ->
+            new IllegalArgumentException("unknown node '" + name + "'; known nodes: " + names()));
   }
 
   private String names() {
@@ -171,15 +169,14 @@ public record WhatIf(PolicyInput input, List<String> lines) {
 
   private static List<AttributeSet> without(List<AttributeSet> sets, String name) {
     return sets.stream()
-        .map(
-            set ->
-                new AttributeSet(
-                    set.id(),
-                    set.score(),
-                    set.rules(),
-                    set.attributes().stream()
-                        .filter(attribute -> !attribute.name().equals(name))
-                        .toList()))
+        .map(set ->
+            new AttributeSet(
+                set.id(),
+                set.score(),
+                set.rules(),
+                set.attributes().stream()
+                    .filter(attribute -> !attribute.name().equals(name))
+                    .toList()))
         .toList();
   }
 

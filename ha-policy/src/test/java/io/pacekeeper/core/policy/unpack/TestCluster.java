@@ -173,27 +173,24 @@ final class TestCluster {
   Unpacked unpack() {
     List<NodeDefinition> nodes = new ArrayList<>();
     List<NodeState> status = new ArrayList<>();
-    states.forEach(
-        (name, state) -> {
-          nodes.add(new NodeDefinition(name, name, null, null, List.of(), List.of()));
-          List<ResourceHistory> history = new ArrayList<>();
-          histories
-              .getOrDefault(name, Map.of())
-              .forEach(
-                  (resource, records) ->
-                      history.add(
-                          new ResourceHistory(resource, "ocf", "test", "Dummy", null, 0, records)));
-          status.add(
-              new NodeState(
-                  name,
-                  name,
-                  state.membership(),
-                  state.peer(),
-                  state.join(),
-                  state.expected(),
-                  List.of(set("t-" + name, attributes.getOrDefault(name, Map.of()))),
-                  history));
-        });
+    states.forEach((name, state) -> {
+      nodes.add(new NodeDefinition(name, name, null, null, List.of(), List.of()));
+      List<ResourceHistory> history = new ArrayList<>();
+      histories
+          .getOrDefault(name, Map.of())
+          .forEach((resource, records) ->
+              history.add(new ResourceHistory(resource, "ocf", "test", "Dummy", null, 0, records)));
+      status.add(
+          new NodeState(
+              name,
+              name,
+              state.membership(),
+              state.peer(),
+              state.join(),
+              state.expected(),
+              List.of(set("t-" + name, attributes.getOrDefault(name, Map.of()))),
+              history));
+    });
     return Unpacking.unpack(input(nodes, status), new RuleTime(NOW, ZoneOffset.UTC));
   }
 

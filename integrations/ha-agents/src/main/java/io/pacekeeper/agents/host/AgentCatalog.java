@@ -52,10 +52,8 @@ public record AgentCatalog(Path ocfRoot, Path fenceAgents, Path systemctl, Path 
     return files(fenceAgents).stream()
         .filter(AgentCatalog::isProgram)
         .map(file -> file.getFileName().toString())
-        .filter(
-            name ->
-                name.startsWith("fence_")
-                    && !Set.of("fence_ack_manual", "fence_legacy").contains(name))
+        .filter(name ->
+            name.startsWith("fence_") && !Set.of("fence_ack_manual", "fence_legacy").contains(name))
         .toList();
   }
 

@@ -55,17 +55,16 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
     variables.putAll(passedOn(System.getenv()));
     // The shell would drop a name with a hyphen or a dot, so env sets it afterwards.
     StringBuilder restored = new StringBuilder();
-    environment.forEach(
-        (name, value) -> {
-          if (Utf8Environment.isShellName(name)) {
-            variables.put(name, value);
-          } else {
-            String alias = "PACEKEEPER_" + variables.size();
-            variables.put(alias + "_NAME", name);
-            variables.put(alias + "_VALUE", value);
-            restored.append("\"$%1$s_NAME=$%1$s_VALUE\" ".formatted(alias));
-          }
-        });
+    environment.forEach((name, value) -> {
+      if (Utf8Environment.isShellName(name)) {
+        variables.put(name, value);
+      } else {
+        String alias = "PACEKEEPER_" + variables.size();
+        variables.put(alias + "_NAME", name);
+        variables.put(alias + "_VALUE", value);
+        restored.append("\"$%1$s_NAME=$%1$s_VALUE\" ".formatted(alias));
+      }
+    });
     String script =
         "umask 022; %sexec %s\"$@\""
             .formatted(condition, restored.isEmpty() ? "" : "env " + restored);
@@ -77,12 +76,11 @@ record AgentProgram(List<String> command, Map<String, String> environment) {
   /** Returns the variables of the node that are meant for its agents, such as a proxy. */
   static Map<String, String> passedOn(Map<String, String> ofNode) {
     Map<String, String> passed = new HashMap<>();
-    ofNode.forEach(
-        (name, value) -> {
-          if (name.startsWith(PASSED) && name.length() > PASSED.length()) {
-            passed.put(name.substring(PASSED.length()), value);
-          }
-        });
+    ofNode.forEach((name, value) -> {
+      if (name.startsWith(PASSED) && name.length() > PASSED.length()) {
+        passed.put(name.substring(PASSED.length()), value);
+      }
+    });
     return passed;
   }
 

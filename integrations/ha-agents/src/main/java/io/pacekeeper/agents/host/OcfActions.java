@@ -46,12 +46,11 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
                     node)));
     values
         .all()
-        .forEach(
-            (name, value) -> {
-              if (!name.equals(CHECK_LEVEL) || !interval.isZero()) {
-                environment.put("OCF_RESKEY_" + name, value);
-              }
-            });
+        .forEach((name, value) -> {
+          if (!name.equals(CHECK_LEVEL) || !interval.isZero()) {
+            environment.put("OCF_RESKEY_" + name, value);
+          }
+        });
     environment.put("PK_WAITS", Boolean.toString(!ending));
     // With level 10, validate-all also checks the host.
     String level = action.equals("validate-all") ? "10" : "0";

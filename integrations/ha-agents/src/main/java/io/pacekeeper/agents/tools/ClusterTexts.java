@@ -92,10 +92,8 @@ final class ClusterTexts {
           new HashMap<>(settings.transients().of(StoredAttributes.incarnation(view, name)));
       transients
           .entrySet()
-          .removeIf(
-              one ->
-                  one.getKey().startsWith(NodeDocument.Transients.SCORE)
-                      && one.getValue().isEmpty());
+          .removeIf(one ->
+              one.getKey().startsWith(NodeDocument.Transients.SCORE) && one.getValue().isEmpty());
       add(Scope.TRANSIENT, name, transients);
       add(Scope.PERMANENT, name, settings.attributes());
       add(Scope.CAPACITY, name, node.capacity());

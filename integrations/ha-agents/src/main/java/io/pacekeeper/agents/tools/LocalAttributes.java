@@ -110,13 +110,12 @@ final class LocalAttributes {
 
   private Map<String, String> of(Scope scope) {
     Map<String, String> found = new TreeMap<>();
-    values.forEach(
-        (attribute, value) -> {
-          String text = value.value();
-          if (attribute.scope() == scope && text != null) {
-            found.put(attribute.name(), text);
-          }
-        });
+    values.forEach((attribute, value) -> {
+      String text = value.value();
+      if (attribute.scope() == scope && text != null) {
+        found.put(attribute.name(), text);
+      }
+    });
     return found;
   }
 
@@ -126,13 +125,12 @@ final class LocalAttributes {
     Map<String, String> found = new TreeMap<>();
     // These have a limit of their own, so that they displace nothing that a rule needs.
     Map<String, String> notes = new TreeMap<>();
-    all.forEach(
-        (name, value) -> {
-          Map<String, String> kind = isNote(name) ? notes : found;
-          if (!name.startsWith(NodeDocument.Transients.SCORE) && kind.size() < MAX_REPORTED) {
-            kind.put(name, Ascii.truncate(value, MAX_REPORTED_LENGTH, ""));
-          }
-        });
+    all.forEach((name, value) -> {
+      Map<String, String> kind = isNote(name) ? notes : found;
+      if (!name.startsWith(NodeDocument.Transients.SCORE) && kind.size() < MAX_REPORTED) {
+        kind.put(name, Ascii.truncate(value, MAX_REPORTED_LENGTH, ""));
+      }
+    });
     found.putAll(notes);
     Set<String> names = Sets.union(reported.keySet(), found.keySet());
     for (String name : names) {

@@ -60,15 +60,14 @@ record StoredAttributes(String node, AgentStore store) {
   /** Changes a value in one step with reading it, and returns the new one. */
   @Nullable String write(Attribute attribute, Change change) throws ToolFailure {
     AtomicReference<@Nullable String> written = new AtomicReference<>();
-    commit(
-        view -> {
-          String value = change.of(ClusterTexts.of(view).value(attribute));
-          written.set(value);
-          boolean cluster = attribute.scope() == Scope.CLUSTER;
-          DocumentKey key = cluster ? DocumentKey.CONFIG : DocumentKey.node(attribute.node());
-          Document changed = changed(view, attribute, value);
-          return List.of(Transaction.write(key, stored(view, key), changed));
-        });
+    commit(view -> {
+      String value = change.of(ClusterTexts.of(view).value(attribute));
+      written.set(value);
+      boolean cluster = attribute.scope() == Scope.CLUSTER;
+      DocumentKey key = cluster ? DocumentKey.CONFIG : DocumentKey.node(attribute.node());
+      Document changed = changed(view, attribute, value);
+      return List.of(Transaction.write(key, stored(view, key), changed));
+    });
     return written.get();
   }
 
@@ -76,14 +75,13 @@ record StoredAttributes(String node, AgentStore store) {
     Requester agent =
         new Requester(
             AUTHOR, "crm_resource", node, UUID.randomUUID().toString(), ZoneOffset.UTC, null);
-    commit(
-        view -> {
-          try {
-            return new BanResource(resource, from, null).plan(view, agent).writes();
-          } catch (HaException e) {
-            throw new ToolFailure(ToolFailure.ERROR, String.valueOf(e.getMessage()));
-          }
-        });
+    commit(view -> {
+      try {
+        return new BanResource(resource, from, null).plan(view, agent).writes();
+      } catch (HaException e) {
+        throw new ToolFailure(ToolFailure.ERROR, String.valueOf(e.getMessage()));
+      }
+    });
   }
 
   private Document changed(ClusterView view, Attribute attribute, @Nullable String value)

@@ -34,16 +34,16 @@ record ToolCall(
   /** Sets and ids only say where in its XML Pacemaker puts a value. */
   private static final String CRM_ATTRIBUTE =
       """
-    -n|--name|--attr-name= -v|--update|--attr-value= -G|--query|--get-value -D|--delete|--delete-attr
-    -N|--node|-U|--uname|--node-uname= -l|--lifetime|-t|--type= -d|--default= -q|-Q|--quiet
-    -p|--promotion|-r|--resource? -z|--utilization -s|--set-name|--set= -i|--id= -V|--verbose
-    """;
+      -n|--name|--attr-name= -v|--update|--attr-value= -G|--query|--get-value -D|--delete|--delete-attr
+      -N|--node|-U|--uname|--node-uname= -l|--lifetime|-t|--type= -d|--default= -q|-Q|--quiet
+      -p|--promotion|-r|--resource? -z|--utilization -s|--set-name|--set= -i|--id= -V|--verbose
+      """;
 
   private static final String ATTRD_UPDATER =
       """
-    -n|--name= -v|-U|--update|-B|--update-both= -Q|--query -D|--delete -N|--node= -A|--all
-    -d|--delay= -p|--private -S|--section= -s|--set= -l|--lifetime= -q|--quiet -V|--verbose
-    """;
+      -n|--name= -v|-U|--update|-B|--update-both= -Q|--query -D|--delete -N|--node= -A|--all
+      -d|--delay= -p|--private -S|--section= -s|--set= -l|--lifetime= -q|--quiet -V|--verbose
+      """;
 
   /** What the node keeps in mind about the calling instance. */
   interface Notes {
@@ -181,11 +181,10 @@ record ToolCall(
       throw unsupported("without an option");
     }
     return cluster.nodes().stream()
-        .map(
-            one ->
-                "%s %s %s\n"
-                    .formatted(
-                        cluster.id(one), one, cluster.members().contains(one) ? "member" : "lost"))
+        .map(one ->
+            "%s %s %s\n"
+                .formatted(
+                    cluster.id(one), one, cluster.members().contains(one) ? "member" : "lost"))
         .collect(Collectors.joining());
   }
 
@@ -226,11 +225,10 @@ record ToolCall(
     }
     return places
         .lines()
-        .map(
-            place ->
-                options.has("-Q")
-                    ? place.split(" ", -1)[0] + "\n"
-                    : "resource %s is running on: %s\n".formatted(id, place))
+        .map(place ->
+            options.has("-Q")
+                ? place.split(" ", -1)[0] + "\n"
+                : "resource %s is running on: %s\n".formatted(id, place))
         .collect(Collectors.joining());
   }
 

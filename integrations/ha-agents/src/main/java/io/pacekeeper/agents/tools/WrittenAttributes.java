@@ -41,13 +41,12 @@ final class WrittenAttributes {
 
   synchronized Map<Attribute, String> of(String instance) {
     Map<Attribute, String> found = new HashMap<>();
-    written.forEach(
-        (name, entry) -> {
-          if (entry.startsWith(instance + "/")) {
-            found.put(
-                new Attribute(Scope.TRANSIENT, node, name), entry.substring(instance.length() + 1));
-          }
-        });
+    written.forEach((name, entry) -> {
+      if (entry.startsWith(instance + "/")) {
+        found.put(
+            new Attribute(Scope.TRANSIENT, node, name), entry.substring(instance.length() + 1));
+      }
+    });
     return found;
   }
 

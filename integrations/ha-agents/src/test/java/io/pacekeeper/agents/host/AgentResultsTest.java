@@ -58,21 +58,21 @@ class AgentResultsTest {
       delimiter = '|',
       textBlock =
           """
-    exit 0     | START PROMOTE DEMOTE MONITOR STOP | running, but not promoted   | HERE
-    exit 1     | ''                                | error                       | HERE
-    exit 2     | ''                                | invalid parameter           | ELSEWHERE
-    exit 3     | MONITOR PRIMARY                   | not implemented             | ELSEWHERE
-    exit 4     | ''                                | permission denied           | ELSEWHERE
-    exit 5     | ''                                | not installed               | ELSEWHERE
-    exit 6     | ''                                | not configured              | NOWHERE
-    exit 7     | DEMOTE STOP                       | not running                 | HERE
-    exit 8     | PRIMARY                           | promoted, but should not be | HERE
-    exit 9     | ''                                | promoted, but failed        | HERE
-    exit 190   | START PROMOTE DEMOTE MONITOR STOP | degraded                    | HERE
-    exit 191   | PRIMARY                           | degraded                    | HERE
-    exit 127   | ''                                | exit status 127             | HERE
-    kill -9 $$ | ''                                | exit status 137             | HERE
-    """)
+          exit 0     | START PROMOTE DEMOTE MONITOR STOP | running, but not promoted   | HERE
+          exit 1     | ''                                | error                       | HERE
+          exit 2     | ''                                | invalid parameter           | ELSEWHERE
+          exit 3     | MONITOR PRIMARY                   | not implemented             | ELSEWHERE
+          exit 4     | ''                                | permission denied           | ELSEWHERE
+          exit 5     | ''                                | not installed               | ELSEWHERE
+          exit 6     | ''                                | not configured              | NOWHERE
+          exit 7     | DEMOTE STOP                       | not running                 | HERE
+          exit 8     | PRIMARY                           | promoted, but should not be | HERE
+          exit 9     | ''                                | promoted, but failed        | HERE
+          exit 190   | START PROMOTE DEMOTE MONITOR STOP | degraded                    | HERE
+          exit 191   | PRIMARY                           | degraded                    | HERE
+          exit 127   | ''                                | exit status 127             | HERE
+          kill -9 $$ | ''                                | exit status 137             | HERE
+          """)
   @Tag("slow")
   void eachStatusSatisfiesOnlyItsActions(
       String end, String satisfied, String reason, AgentResult.Recovery recovery) throws Exception {

@@ -56,25 +56,25 @@ class ClusterToolsTest {
       delimiter = '~',
       textBlock =
           """
-    crm_attribute -N node2 -l reboot -n a -v "x y"; crm_attribute -N Node2 -t status -n a ~ scope=status  name=a value=x y
-    crm_attribute -l forever -n a -v 1; crm_attribute -l reboot -n a -G; echo $? ~ 105
-    crm_attribute --type crm_config --name a -s set -v "\\$(id)%s" -q; crm_attribute -n a -q ~ $(id)%s
-    crm_attribute -n a -v 1; crm_attribute -n a -D; crm_attribute -n a -q --default=none ~ none
-    crm_attribute -t nodes -N $(uname -n) -z -n cpu -v 4; crm_attribute -q -z -n cpu ~ 4
-    attrd_updater -d 0 -S status -n a -B 1; attrd_updater -n a -QA ~ name="a" host="node1" value="1"
-    crm_attribute -N node9 -n a -v 1; echo $? ~ 105
-    crm_attribute -n maintenance-mode -v true; echo $? ~ 3
-    attrd_updater -n ../a -v 1; echo $? ~ 3
-    attrd_updater -n master-web -v 1 -d 5s; echo $? ~ 3
-    attrd_updater -n a -v; echo $? ~ 64
-    attrd_updater -n a -v 1 -d soon; echo $? ~ 64
-    attrd_updater -n a -v $(printf %05000d 1); echo $? ~ 64
-    for n in 1 2 3 4 5 6 7 8; do attrd_updater -n $n -v $(printf %04000d 1) || echo $n; done ~ 8
-    echo $(crm_node -n) $(crm_node -q) $(crm_node -l -p) ~ node1 1 Node2 node1
-    crm_node -l | grep -c "^$(crm_node -i) node1 member" ~ 1
-    stat -c %a "$PK_CALLS" ~ 700
-    PK_CALLS= crm_node -n; echo $? ~ 102
-    """)
+          crm_attribute -N node2 -l reboot -n a -v "x y"; crm_attribute -N Node2 -t status -n a ~ scope=status  name=a value=x y
+          crm_attribute -l forever -n a -v 1; crm_attribute -l reboot -n a -G; echo $? ~ 105
+          crm_attribute --type crm_config --name a -s set -v "\\$(id)%s" -q; crm_attribute -n a -q ~ $(id)%s
+          crm_attribute -n a -v 1; crm_attribute -n a -D; crm_attribute -n a -q --default=none ~ none
+          crm_attribute -t nodes -N $(uname -n) -z -n cpu -v 4; crm_attribute -q -z -n cpu ~ 4
+          attrd_updater -d 0 -S status -n a -B 1; attrd_updater -n a -QA ~ name="a" host="node1" value="1"
+          crm_attribute -N node9 -n a -v 1; echo $? ~ 105
+          crm_attribute -n maintenance-mode -v true; echo $? ~ 3
+          attrd_updater -n ../a -v 1; echo $? ~ 3
+          attrd_updater -n master-web -v 1 -d 5s; echo $? ~ 3
+          attrd_updater -n a -v; echo $? ~ 64
+          attrd_updater -n a -v 1 -d soon; echo $? ~ 64
+          attrd_updater -n a -v $(printf %05000d 1); echo $? ~ 64
+          for n in 1 2 3 4 5 6 7 8; do attrd_updater -n $n -v $(printf %04000d 1) || echo $n; done ~ 8
+          echo $(crm_node -n) $(crm_node -q) $(crm_node -l -p) ~ node1 1 Node2 node1
+          crm_node -l | grep -c "^$(crm_node -i) node1 member" ~ 1
+          stat -c %a "$PK_CALLS" ~ 700
+          PK_CALLS= crm_node -n; echo $? ~ 102
+          """)
   @Tag("slow")
   void aCallIsAnswered(String script, String output) throws Exception {
     assertThat(run(script)).isEqualTo(output);
@@ -227,12 +227,11 @@ class ClusterToolsTest {
 
     store.away = false;
     await()
-        .untilAsserted(
-            () -> {
-              host.nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
-              assertThat(store.attributes("node1"))
-                  .containsExactly(Map.entry("master-web", "-INFINITY"));
-            });
+        .untilAsserted(() -> {
+          host.nanos.addAndGet(TimeUnit.SECONDS.toNanos(2));
+          assertThat(store.attributes("node1"))
+              .containsExactly(Map.entry("master-web", "-INFINITY"));
+        });
   }
 
   @Test

@@ -61,10 +61,9 @@ class UnansweredCallsTest {
         () ->
             await()
                 .atMost(host.timeout)
-                .until(
-                    () ->
-                        folder.resolve("pauses").toFile().length() > 2100
-                            || Files.exists(folder.resolve("alone")));
+                .until(() ->
+                    folder.resolve("pauses").toFile().length() > 2100
+                        || Files.exists(folder.resolve("alone")));
 
     run(COUNT_PAUSES + DROP_STANDBY, Operation.MONITOR);
 

@@ -165,11 +165,9 @@ final class ClusterText {
       return "";
     }
     StringBuilder text = new StringBuilder(String.format("<%s id=\"s%s\">", element, ids++));
-    values.forEach(
-        (name, value) ->
-            text.append(
-                String.format(
-                    "<nvpair id=\"n%s\" name=\"%s\" value=\"%s\"/>", ids++, name, value)));
+    values.forEach((name, value) ->
+        text.append(
+            String.format("<nvpair id=\"n%s\" name=\"%s\" value=\"%s\"/>", ids++, name, value)));
     return text.append("</").append(element).append(">\n").toString();
   }
 
@@ -177,13 +175,12 @@ final class ClusterText {
     Map<String, String> taken = new LinkedHashMap<>();
     values
         .keySet()
-        .removeIf(
-            name -> {
-              if (name.startsWith(prefix)) {
-                taken.put(name.substring(prefix.length()), values.get(name));
-              }
-              return name.startsWith(prefix);
-            });
+        .removeIf(name -> {
+          if (name.startsWith(prefix)) {
+            taken.put(name.substring(prefix.length()), values.get(name));
+          }
+          return name.startsWith(prefix);
+        });
     return taken;
   }
 
@@ -211,24 +208,21 @@ final class ClusterText {
     text.append(set("instance_attributes", parameters));
     text.append(set("utilization", needs));
     text.append("<operations>\n");
-    disabled.forEach(
-        (task, onFailure) ->
-            text.append(
-                String.format(
-                    "<op id=\"p%s\" name=\"%s\" interval=\"%s\" on-fail=\"%s\""
-                        + " enabled=\"false\"/>%n",
-                    ids++, task, operations.getOrDefault(task, "0"), onFailure)));
+    disabled.forEach((task, onFailure) ->
+        text.append(
+            String.format(
+                "<op id=\"p%s\" name=\"%s\" interval=\"%s\" on-fail=\"%s\""
+                    + " enabled=\"false\"/>%n",
+                ids++, task, operations.getOrDefault(task, "0"), onFailure)));
     onFail.keySet().forEach(task -> operations.putIfAbsent(task, "0"));
-    operations.forEach(
-        (name, interval) -> {
-          String[] parts = name.split("@", 2);
-          text.append(
-              String.format(
-                  "<op id=\"p%s\" name=\"%s\" interval=\"%s\"", ids++, parts[0], interval));
-          text.append(parts.length > 1 ? " role=\"" + parts[1] + '"' : "");
-          String value = onFail.get(name);
-          text.append(value == null ? "/>\n" : " on-fail=\"" + value + "\"/>\n");
-        });
+    operations.forEach((name, interval) -> {
+      String[] parts = name.split("@", 2);
+      text.append(
+          String.format("<op id=\"p%s\" name=\"%s\" interval=\"%s\"", ids++, parts[0], interval));
+      text.append(parts.length > 1 ? " role=\"" + parts[1] + '"' : "");
+      String value = onFail.get(name);
+      text.append(value == null ? "/>\n" : " on-fail=\"" + value + "\"/>\n");
+    });
     resources.put(id, text.append("</operations>\n</primitive>\n").toString());
   }
 
@@ -288,12 +282,11 @@ final class ClusterText {
             values.containsKey("nodeless") ? "" : " on_node=\"" + node + '"',
             age == null ? 1_690_000_000 + ids : NOW - Integer.parseInt(age),
             digest));
-    values.forEach(
-        (name, value) -> {
-          if (RECORDED.contains(name)) {
-            entry.append(String.format(" %s=\"%s\"", name, value));
-          }
-        });
+    values.forEach((name, value) -> {
+      if (RECORDED.contains(name)) {
+        entry.append(String.format(" %s=\"%s\"", name, value));
+      }
+    });
     if (values.containsKey("from")) {
       entry.append(
           String.format(
@@ -314,11 +307,9 @@ final class ClusterText {
     xml.append("\" dc-uuid=\"1\" execution-date=\"" + NOW + "\">\n<configuration><crm_config>\n");
     options.putIfAbsent("stonith-enabled", "false");
     xml.append("<cluster_property_set id=\"cib-bootstrap-options\">\n");
-    options.forEach(
-        (name, value) ->
-            xml.append(
-                String.format(
-                    "<nvpair id=\"n%s\" name=\"%s\" value=\"%s\"/>%n", ids++, name, value)));
+    options.forEach((name, value) ->
+        xml.append(
+            String.format("<nvpair id=\"n%s\" name=\"%s\" value=\"%s\"/>%n", ids++, name, value)));
     xml.append("</cluster_property_set></crm_config>\n<nodes>\n");
     StringBuilder status = new StringBuilder();
     int number = 0;
@@ -369,14 +360,13 @@ final class ClusterText {
     status.append(String.format("<lrm id=\"%s\"><lrm_resources>%n", id));
     history
         .getOrDefault(name, Map.of())
-        .forEach(
-            (resource, entries) ->
-                status
-                    .append(String.format("<lrm_resource id=\"%s\" ", resource))
-                    .append(recordedAgent(name, resource))
-                    .append(">\n")
-                    .append(entries)
-                    .append("</lrm_resource>\n"));
+        .forEach((resource, entries) ->
+            status
+                .append(String.format("<lrm_resource id=\"%s\" ", resource))
+                .append(recordedAgent(name, resource))
+                .append(">\n")
+                .append(entries)
+                .append("</lrm_resource>\n"));
     status.append("</lrm_resources></lrm></node_state>\n");
   }
 }

@@ -217,15 +217,13 @@ final class Declarations {
     return Stream.of(factory.getSingletonNames())
         .flatMap(name -> Stream.ofNullable(factory.getSingleton(name)))
         .filter(AopUtils::isAopProxy)
-        .flatMap(
-            bean ->
-                Stream.of(
-                    ReflectionUtils.getUniqueDeclaredMethods(
-                        typeOf(bean), ReflectionUtils.USER_DECLARED_METHODS)))
-        .filter(
-            method ->
-                AnnotatedElementUtils.hasAnnotation(method, Async.class)
-                    || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class))
+        .flatMap(bean ->
+            Stream.of(
+                ReflectionUtils.getUniqueDeclaredMethods(
+                    typeOf(bean), ReflectionUtils.USER_DECLARED_METHODS)))
+        .filter(method ->
+            AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(method.getDeclaringClass(), Async.class))
         .toList();
   }
 

@@ -106,14 +106,13 @@ final class Gate {
     return task -> {
       enter();
       try {
-        threads.execute(
-            () -> {
-              try {
-                task.run();
-              } finally {
-                leave();
-              }
-            });
+        threads.execute(() -> {
+          try {
+            task.run();
+          } finally {
+            leave();
+          }
+        });
       } catch (RuntimeException | Error e) {
         leave();
         throw e;

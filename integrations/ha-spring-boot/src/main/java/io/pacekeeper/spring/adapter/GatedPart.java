@@ -70,14 +70,13 @@ abstract class GatedPart extends Part {
     stopping = true;
     stopIsAwaited = false;
     gate.close();
-    callOnAdapterThread(
-        () -> {
-          try {
-            stopLibrary();
-          } catch (InterruptedException e) {
-            throw new IllegalStateException("the stop of " + name + " was interrupted", e);
-          }
-        });
+    callOnAdapterThread(() -> {
+      try {
+        stopLibrary();
+      } catch (InterruptedException e) {
+        throw new IllegalStateException("the stop of " + name + " was interrupted", e);
+      }
+    });
   }
 
   @Override

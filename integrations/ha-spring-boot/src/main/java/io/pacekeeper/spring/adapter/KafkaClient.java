@@ -99,10 +99,9 @@ final class KafkaClient {
       // Whoever seeks has said where the work goes on.
       firstUnhandled
           .keySet()
-          .removeIf(
-              one ->
-                  one.equals(arguments[0])
-                      || (arguments[0] instanceof Collection<?> many && many.contains(one)));
+          .removeIf(one ->
+              one.equals(arguments[0])
+                  || (arguments[0] instanceof Collection<?> many && many.contains(one)));
     } else if (method.equals("poll") && !firstUnhandled.isEmpty()) {
       // A container that keeps records across a poll pauses their partitions.
       firstUnhandled.keySet().retainAll(client.paused());

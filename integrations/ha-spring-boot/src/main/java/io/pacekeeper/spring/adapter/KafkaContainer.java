@@ -61,13 +61,12 @@ final class KafkaContainer<K, V> implements ListenerContainer {
     properties.setListenerTaskExecutor(threads::execute);
     wrapClients(new Fields(container, AbstractMessageListenerContainer.class));
     ApplicationEventPublisher events = container.getApplicationEventPublisher();
-    container.setApplicationEventPublisher(
-        event -> {
-          hear(event);
-          if (events != null) {
-            events.publishEvent(event);
-          }
-        });
+    container.setApplicationEventPublisher(event -> {
+      hear(event);
+      if (events != null) {
+        events.publishEvent(event);
+      }
+    });
   }
 
   static Optional<ListenerContainer> guard(String name, Object object, Gate gate) {

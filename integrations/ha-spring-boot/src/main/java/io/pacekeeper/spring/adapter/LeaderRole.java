@@ -130,11 +130,10 @@ final class LeaderRole {
     granted = leadership;
     // It runs once, and keeps its failure until all listeners have heard the event.
     FutureTask<Boolean> start =
-        new FutureTask<>(
-            () -> {
-              members.run();
-              return true;
-            });
+        new FutureTask<>(() -> {
+          members.run();
+          return true;
+        });
     publish(new OnGrantedEvent(this, leadership, role), start);
     start.run();
     try {

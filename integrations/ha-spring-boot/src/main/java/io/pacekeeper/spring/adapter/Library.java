@@ -92,16 +92,15 @@ enum Library {
     }
     Map<String, SmartLifecycle> all = containers(factory);
     List<Part> parts = new ArrayList<>();
-    all.forEach(
-        (other, container) -> {
-          if (other.equals(id)) {
-            parts.add(part(other, container));
-          } else if (this == KAFKA && RetryTopics.belongsTo(id, container)) {
-            Part part = part(other, container);
-            part.startsByHand = RetryTopics.isTurnedOff(factory, id, container);
-            parts.add(part);
-          }
-        });
+    all.forEach((other, container) -> {
+      if (other.equals(id)) {
+        parts.add(part(other, container));
+      } else if (this == KAFKA && RetryTopics.belongsTo(id, container)) {
+        Part part = part(other, container);
+        part.startsByHand = RetryTopics.isTurnedOff(factory, id, container);
+        parts.add(part);
+      }
+    });
     if (parts.isEmpty()) {
       throw new IllegalArgumentException(
           "no %s has the id '%s': name one of %s, or make its bean not lazy"

@@ -54,11 +54,10 @@ final class ListenerPart extends GatedPart {
 
   @Override
   void start() throws InterruptedException {
-    startOnAdapterThread(
-        () -> {
-          containers.forEach(ListenerContainer::connect);
-          lifecycle.start();
-        });
+    startOnAdapterThread(() -> {
+      containers.forEach(ListenerContainer::connect);
+      lifecycle.start();
+    });
     requireRunning();
   }
 

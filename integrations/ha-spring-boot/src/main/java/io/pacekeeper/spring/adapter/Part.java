@@ -61,10 +61,9 @@ class Part {
     String boot = String.valueOf(SpringBootVersion.getVersion());
     if (boot.matches("3\\.[0-4]\\..*")
         && ClassUtils.getAllInterfacesAsSet(target).stream()
-            .anyMatch(
-                type ->
-                    type.getName()
-                        .matches("org\\.springframework\\.(kafka|amqp|jms|integration)\\..*"))) {
+            .anyMatch(type ->
+                type.getName()
+                    .matches("org\\.springframework\\.(kafka|amqp|jms|integration)\\..*"))) {
       throw new IllegalArgumentException(
           "the end of %s cannot be checked on Spring Boot %s: upgrade to 3.5 or newer, or write a service with @Start and @Stop for it"
               .formatted(name, boot));

@@ -235,11 +235,10 @@ final class PollerPart extends GatedPart {
   private void stopWithOwnCode() throws InterruptedException {
     gate.enter();
     try {
-      Until.await(
-          () ->
-              gate.count() == 1
-                  || (impatient && handling.isEmpty() && undisturbed.isEmpty())
-                  || hadLastChance);
+      Until.await(() ->
+          gate.count() == 1
+              || (impatient && handling.isEmpty() && undisturbed.isEmpty())
+              || hadLastChance);
       poller.stop();
     } finally {
       gate.leave();

@@ -84,11 +84,10 @@ final class RabbitCalls {
 
     MessageAckListener acknowledgements =
         fields.get("messageAckListener", MessageAckListener.class);
-    container.setMessageAckListener(
-        (success, tag, cause) -> {
-          midway.remove(Thread.currentThread());
-          acknowledgements.onComplete(success, tag, cause);
-        });
+    container.setMessageAckListener((success, tag, cause) -> {
+      midway.remove(Thread.currentThread());
+      acknowledgements.onComplete(success, tag, cause);
+    });
     install();
   }
 

@@ -112,11 +112,9 @@ final class RabbitContainer implements ListenerContainer {
   public void stop() throws InterruptedException {
     if (container instanceof SimpleMessageListenerContainer) {
       // Only force ends a consumer that gathers a batch, so the calls have to end first.
-      Until.await(
-          () ->
-              calls.givesBack()
-                  || gate.lockIfQuiet(
-                      since -> !calls.isMidway() || Until.hasPassed(TO_NOTICE, since)));
+      Until.await(() ->
+          calls.givesBack()
+              || gate.lockIfQuiet(since -> !calls.isMidway() || Until.hasPassed(TO_NOTICE, since)));
       // The end of such a consumer rolls its transaction back, which is no fault of the messages.
       container.setAlwaysRequeueWithTxManagerRollback(true);
       stop(!calls.givesBack());
@@ -127,9 +125,8 @@ final class RabbitContainer implements ListenerContainer {
       ActiveObjectCounter<?> channels =
           new Fields(container, DirectMessageListenerContainer.class)
               .get("cancellationLock", ActiveObjectCounter.class);
-      Until.await(
-          () ->
-              gate.isQuiet(since -> channels.getCount() == 0 || Until.hasPassed(TO_NOTICE, since)));
+      Until.await(() ->
+          gate.isQuiet(since -> channels.getCount() == 0 || Until.hasPassed(TO_NOTICE, since)));
     }
   }
 

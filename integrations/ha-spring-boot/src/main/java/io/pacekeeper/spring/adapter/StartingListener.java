@@ -42,13 +42,12 @@ public record StartingListener(String name, Object bean) {
     List<StartingListener> found = new ArrayList<>();
     for (Library library : Library.present()) {
       containers(library, factory)
-          .forEach(
-              (id, container) -> {
-                if (container.isAutoStartup()) {
-                  beanBehind(container, MAX_STEPS)
-                      .ifPresent(bean -> found.add(new StartingListener(library.listener(), bean)));
-                }
-              });
+          .forEach((id, container) -> {
+            if (container.isAutoStartup()) {
+              beanBehind(container, MAX_STEPS)
+                  .ifPresent(bean -> found.add(new StartingListener(library.listener(), bean)));
+            }
+          });
     }
     return found;
   }

@@ -30,13 +30,12 @@ final class Waits {
    * interrupted one goes on.
    */
   synchronized boolean interrupt(LongPredicate tooLongAgo) {
-    since.forEach(
-        (thread, began) -> {
-          if (tooLongAgo.test(began)) {
-            interrupted.add(thread);
-            thread.interrupt();
-          }
-        });
+    since.forEach((thread, began) -> {
+      if (tooLongAgo.test(began)) {
+        interrupted.add(thread);
+        thread.interrupt();
+      }
+    });
     return !interrupted.isEmpty();
   }
 

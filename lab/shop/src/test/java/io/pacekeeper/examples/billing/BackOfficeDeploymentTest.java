@@ -116,29 +116,25 @@ class BackOfficeDeploymentTest {
   /** The cluster has decided so, although the web instance is online and has the jobs' code. */
   private static void awaitThatNoJobHasANode(ClusterClient client) {
     patiently()
-        .untilAsserted(
-            () ->
-                assertThat(client.status().resources())
-                    .hasSize(3)
-                    .allSatisfy(
-                        job -> {
-                          assertThat(job.active()).isEmpty();
-                          assertThat(client.explain(job.id()).toText())
-                              .contains("no node can run it");
-                        }));
+        .untilAsserted(() ->
+            assertThat(client.status().resources())
+                .hasSize(3)
+                .allSatisfy(job -> {
+                  assertThat(job.active()).isEmpty();
+                  assertThat(client.explain(job.id()).toText()).contains("no node can run it");
+                }));
   }
 
   private void runAllJobsOn(String node, ClusterClient client) throws SQLException {
     awaitScheduledRuns(List.of(node));
     patiently()
-        .untilAsserted(
-            () ->
-                assertThat(client.status().resources())
-                    .filteredOn(job -> job.id().equals(MANUAL))
-                    .flatMap(job -> job.active())
-                    .filteredOn(one -> one.phase() == Phase.STARTED)
-                    .map(Activity::node)
-                    .containsExactly(node));
+        .untilAsserted(() ->
+            assertThat(client.status().resources())
+                .filteredOn(job -> job.id().equals(MANUAL))
+                .flatMap(job -> job.active())
+                .filteredOn(one -> one.phase() == Phase.STARTED)
+                .map(Activity::node)
+                .containsExactly(node));
     client.admin().runJob(MANUAL).applyAndWait(WAIT);
     requests.add(node);
   }
@@ -147,11 +143,10 @@ class BackOfficeDeploymentTest {
     for (String job : SCHEDULED) {
       int before = nodesOfRuns(job).size();
       patiently()
-          .untilAsserted(
-              () ->
-                  assertThat(nodesOfRuns(job).stream().skip(before))
-                      .as("the nodes of new runs of " + job)
-                      .containsAnyElementsOf(nodes));
+          .untilAsserted(() ->
+              assertThat(nodesOfRuns(job).stream().skip(before))
+                  .as("the nodes of new runs of " + job)
+                  .containsAnyElementsOf(nodes));
     }
   }
 

@@ -82,11 +82,10 @@ class BillingRestartsTest {
   private static void awaitSlowCharge(PostgresServer database) {
     await()
         .atMost(WAIT)
-        .until(
-            () ->
-                !database
-                    .query("select 1 from pg_stat_activity where wait_event = 'PgSleep'")
-                    .isEmpty());
+        .until(() ->
+            !database
+                .query("select 1 from pg_stat_activity where wait_event = 'PgSleep'")
+                .isEmpty());
   }
 
   private Path log(int number) {

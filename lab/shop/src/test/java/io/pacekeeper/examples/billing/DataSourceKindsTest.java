@@ -122,11 +122,10 @@ class DataSourceKindsTest {
     return switch (kind) {
       case "a wrapper" -> wrapped(pool(plain -> {}));
       case "a provider" ->
-          pool(
-              pool -> {
-                pool.setPassword("outdated");
-                pool.setCredentialsProvider(() -> Credentials.of(name, PostgresServer.PASSWORD));
-              });
+          pool(pool -> {
+            pool.setPassword("outdated");
+            pool.setCredentialsProvider(() -> Credentials.of(name, PostgresServer.PASSWORD));
+          });
       case "an adapter" -> {
         UserCredentialsDataSourceAdapter adapter = new UserCredentialsDataSourceAdapter();
         adapter.setTargetDataSource(new DriverManagerDataSource(url()));
@@ -137,14 +136,13 @@ class DataSourceKindsTest {
       case "a wrapping driver" ->
           pool(pool -> pool.setJdbcUrl(url().replace("jdbc:", "jdbc:p6spy:")));
       default ->
-          pool(
-              pool -> {
-                pool.setJdbcUrl(null);
-                pool.setDataSourceClassName(PGSimpleDataSource.class.getName());
-                pool.addDataSourceProperty("serverName", "127.0.0.1");
-                pool.addDataSourceProperty("portNumber", Integer.toString(server.port()));
-                pool.addDataSourceProperty("databaseName", name);
-              });
+          pool(pool -> {
+            pool.setJdbcUrl(null);
+            pool.setDataSourceClassName(PGSimpleDataSource.class.getName());
+            pool.addDataSourceProperty("serverName", "127.0.0.1");
+            pool.addDataSourceProperty("portNumber", Integer.toString(server.port()));
+            pool.addDataSourceProperty("databaseName", name);
+          });
     };
   }
 
@@ -164,12 +162,10 @@ class DataSourceKindsTest {
   @Test
   void aNodeWithItsOwnLoginDoesNotAskTheProvider() {
     DataSource source =
-        pool(
-            pool ->
-                pool.setCredentialsProvider(
-                    () -> {
-                      throw new IllegalStateException("it is away");
-                    }));
+        pool(pool ->
+            pool.setCredentialsProvider(() -> {
+              throw new IllegalStateException("it is away");
+            }));
     try (ConfigurableApplicationContext context =
         run(source, "pacekeeper.user=" + name, "pacekeeper.password=" + PostgresServer.PASSWORD)) {
       HaNode node = context.getBean(HaNode.class);
@@ -200,19 +196,17 @@ class DataSourceKindsTest {
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.list = new CopyOnWriteArrayList<>();
     Logger store = (Logger) LoggerFactory.getLogger("io.pacekeeper.postgresql");
-    try (var _ =
-        run(pool(plain -> {}), "pacekeeper.store=" + url() + "?user=" + name)) {
+    try (var _ = run(pool(plain -> {}), "pacekeeper.store=" + url() + "?user=" + name)) {
       log.start();
       store.addAppender(log);
 
       await()
           .atMost(WAIT)
-          .untilAsserted(
-              () ->
-                  assertThat(log.list)
-                      .filteredOn(line -> line.getLevel().equals(Level.ERROR))
-                      .map(ILoggingEvent::getFormattedMessage)
-                      .anyMatch(line -> line.contains("pacekeeper.user and pacekeeper.password")));
+          .untilAsserted(() ->
+              assertThat(log.list)
+                  .filteredOn(line -> line.getLevel().equals(Level.ERROR))
+                  .map(ILoggingEvent::getFormattedMessage)
+                  .anyMatch(line -> line.contains("pacekeeper.user and pacekeeper.password")));
     } finally {
       store.detachAppender(log);
     }
@@ -244,10 +238,9 @@ class DataSourceKindsTest {
 
         await()
             .atMost(WAIT)
-            .untilAsserted(
-                () ->
-                    assertThat(node.status().warnings())
-                        .anyMatch(text -> text.contains("north uses public, south uses south")));
+            .untilAsserted(() ->
+                assertThat(node.status().warnings())
+                    .anyMatch(text -> text.contains("north uses public, south uses south")));
       }
     }
   }

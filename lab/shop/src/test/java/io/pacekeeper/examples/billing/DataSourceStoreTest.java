@@ -263,10 +263,9 @@ class DataSourceStoreTest {
       context.getBean(HaNode.class).join();
       await()
           .atMost(WAIT)
-          .untilAsserted(
-              () ->
-                  assertThat(context.getBean(HaNode.class).status().warnings())
-                      .anyMatch(text -> text.contains("look them up in your own data")));
+          .untilAsserted(() ->
+              assertThat(context.getBean(HaNode.class).status().warnings())
+                  .anyMatch(text -> text.contains("look them up in your own data")));
 
       assertThat(openTimes(context)).containsExactly(JobLedger.Reason.WITHHELD);
       assertThat(context.getBean(HaNode.class).status().toText())

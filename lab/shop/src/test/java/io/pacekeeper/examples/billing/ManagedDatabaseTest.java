@@ -90,11 +90,10 @@ class ManagedDatabaseTest {
             .build();
     ConfigurableApplicationContext instance =
         new SpringApplicationBuilder(Application.class)
-            .initializers(
-                context -> {
-                  context.getBeanFactory().registerSingleton("ledger", ledger);
-                  context.getBeanFactory().registerSingleton("report", report);
-                })
+            .initializers(context -> {
+              context.getBeanFactory().registerSingleton("ledger", ledger);
+              context.getBeanFactory().registerSingleton("report", report);
+            })
             .properties(settingsOfTheManual())
             .properties(
                 "spring.config.name=none",

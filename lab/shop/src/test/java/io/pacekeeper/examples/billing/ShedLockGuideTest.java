@@ -162,13 +162,12 @@ class ShedLockGuideTest {
     ConfigurableApplicationContext instance =
         new SpringApplicationBuilder(
                 new DefaultResourceLoader(jobs.getClassLoader()), Application.class, jobs)
-            .initializers(
-                context -> {
-                  context.getBeanFactory().registerSingleton("report", report);
-                  context
-                      .getBeanFactory()
-                      .registerSingleton("cleanup", (Runnable) cleanups::incrementAndGet);
-                })
+            .initializers(context -> {
+              context.getBeanFactory().registerSingleton("report", report);
+              context
+                  .getBeanFactory()
+                  .registerSingleton("cleanup", (Runnable) cleanups::incrementAndGet);
+            })
             .properties(inGuide("```properties\n(.*?)```").get(0).split("\n"))
             .properties(
                 "spring.config.name=none",
@@ -295,11 +294,10 @@ class ShedLockGuideTest {
     Instant later = Instant.now().plus(Duration.ofHours(1));
     await()
         .atMost(WAIT)
-        .until(
-            () ->
-                node.admin().checkpoints(job).stream()
-                    .flatMap(saved -> JobStatus.of(saved.values()).stream())
-                    .anyMatch(status -> status.nextDue().isAfter(later) && !status.isRunning()));
+        .until(() ->
+            node.admin().checkpoints(job).stream()
+                .flatMap(saved -> JobStatus.of(saved.values()).stream())
+                .anyMatch(status -> status.nextDue().isAfter(later) && !status.isRunning()));
   }
 
   @Test

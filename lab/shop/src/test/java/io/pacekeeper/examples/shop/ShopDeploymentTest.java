@@ -137,19 +137,18 @@ class ShopDeploymentTest {
     int before = customers.confirmed.size();
     await(step)
         .atMost(WAIT)
-        .untilAsserted(
-            () -> {
-              Map<String, String> owners = new HashMap<>();
-              customers.confirmed.stream()
-                  .skip(before)
-                  .forEach(one -> owners.put(one.tenant(), one.node()));
-              List<Integer> shares =
-                  serving.stream()
-                      .map(one -> Collections.frequency(owners.values(), one.name()))
-                      .toList();
-              assertThat(shares).allMatch(share -> share >= 64 / shares.size());
-              assertThat(shares.stream().mapToInt(share -> share).sum()).isEqualTo(64);
-            });
+        .untilAsserted(() -> {
+          Map<String, String> owners = new HashMap<>();
+          customers.confirmed.stream()
+              .skip(before)
+              .forEach(one -> owners.put(one.tenant(), one.node()));
+          List<Integer> shares =
+              serving.stream()
+                  .map(one -> Collections.frequency(owners.values(), one.name()))
+                  .toList();
+          assertThat(shares).allMatch(share -> share >= 64 / shares.size());
+          assertThat(shares.stream().mapToInt(share -> share).sum()).isEqualTo(64);
+        });
     System.out.printf(
         "%s %s: %s orders confirmed, %s requests repeated%n",
         Instant.now(), step, customers.confirmed.size(), customers.repeated);
@@ -161,10 +160,9 @@ class ShopDeploymentTest {
         new HashSet<>(
             database.query("select concat_ws(' ', tenant, id, number, node) from orders"));
     assertThat(customers.confirmed)
-        .filteredOn(
-            one ->
-                !stored.remove(
-                    "%s %s %s %s".formatted(one.tenant(), one.id(), one.number(), one.node())))
+        .filteredOn(one ->
+            !stored.remove(
+                "%s %s %s %s".formatted(one.tenant(), one.id(), one.number(), one.node())))
         .as("lost orders")
         .isEmpty();
     assertThat(stored).as("orders that nobody has placed").isEmpty();

@@ -64,10 +64,8 @@ class ShopPageTest {
 
   private void sees(String selector, String... texts) {
     patiently()
-        .untilAsserted(
-            () ->
-                assertThat(browser.findElement(By.cssSelector(selector)).getText())
-                    .contains(texts));
+        .untilAsserted(() ->
+            assertThat(browser.findElement(By.cssSelector(selector)).getText()).contains(texts));
   }
 
   private static ConditionFactory patiently() {

@@ -367,11 +367,10 @@ public final class Chaos {
    * their dates are long past; an administrator has them forgotten at once, here by a restart.
    */
   private void setClocksRight() {
-    misdated.forEach(
-        (node, by) -> {
-          node.clock().jump(-by);
-          node.kill();
-        });
+    misdated.forEach((node, by) -> {
+      node.clock().jump(-by);
+      node.kill();
+    });
     misdated.clear();
   }
 

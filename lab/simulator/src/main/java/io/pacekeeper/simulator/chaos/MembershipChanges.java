@@ -101,10 +101,8 @@ final class MembershipChanges {
   private boolean isLastTraceOfTerm(Stored stored) {
     return Chaos.termOf(stored) > 0
         && store.log().documents().values().stream()
-            .noneMatch(
-                other ->
-                    !other.key().equals(stored.key())
-                        && Chaos.termOf(other) >= Chaos.termOf(stored));
+            .noneMatch(other ->
+                !other.key().equals(stored.key()) && Chaos.termOf(other) >= Chaos.termOf(stored));
   }
 
   private SortedMap<String, Integer> nodes() {

@@ -120,15 +120,14 @@ public final class RandomDeclarations {
     boolean ordered = random.chance(0.2);
     Resource.Builder clone =
         begin(id)
-            .cloned(
-                policy ->
-                    policy
-                        .max(max)
-                        .nodeMax(nodeMax)
-                        .min(min)
-                        .interleave(interleave)
-                        .ordered(ordered)
-                        .globallyUnique(unique));
+            .cloned(policy ->
+                policy
+                    .max(max)
+                    .nodeMax(nodeMax)
+                    .min(min)
+                    .interleave(interleave)
+                    .ordered(ordered)
+                    .globallyUnique(unique));
     declare(constrain(clone, id, Role.STARTED), id);
   }
 

@@ -122,10 +122,8 @@ public record SimulatedResources(
     return new SimulatedResources(
         once,
         definitions.stream()
-            .map(
-                one ->
-                    SimulatedPlacement.taking(
-                        one, random.below(SimulatedPlacement.MAX_PER_RESOURCE)))
+            .map(one ->
+                SimulatedPlacement.taking(one, random.below(SimulatedPlacement.MAX_PER_RESOURCE)))
             .toList(),
         contradictory);
   }

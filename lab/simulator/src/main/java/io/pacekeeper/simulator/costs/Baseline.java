@@ -14,14 +14,13 @@ record Baseline(String name, String commit) {
       if (name == null || name.equals(release.name())) {
         String commit =
             git.commit(release.commit())
-                .orElseThrow(
-                    () ->
-                        new Refusal(
-                            "This checkout lacks commit "
-                                + release.commit()
-                                + " of "
-                                + release.name()
-                                + ": get the whole history with git fetch --unshallow."));
+                .orElseThrow(() ->
+                    new Refusal(
+                        "This checkout lacks commit "
+                            + release.commit()
+                            + " of "
+                            + release.name()
+                            + ": get the whole history with git fetch --unshallow."));
         return new Baseline(release.name(), commit);
       }
     }
@@ -31,12 +30,11 @@ record Baseline(String name, String commit) {
     return new Baseline(
         name,
         git.commit(name)
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        "'"
-                            + name
-                            + "' is neither a release nor a commit: give a release from the table in CHANGELOG.md, or a commit such as HEAD.")));
+            .orElseThrow(() ->
+                new Refusal(
+                    "'"
+                        + name
+                        + "' is neither a release nor a commit: give a release from the table in CHANGELOG.md, or a commit such as HEAD.")));
   }
 
   /**

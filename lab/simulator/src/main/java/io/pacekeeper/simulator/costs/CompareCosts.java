@@ -62,13 +62,12 @@ public final class CompareCosts {
     Comparison comparison =
         new Comparison(
             seeds.stream()
-                .map(
-                    seed ->
-                        new Difference(
-                            seed,
-                            Draw.of(seed),
-                            requireNonNull(before.get(seed)),
-                            requireNonNull(after.get(seed))))
+                .map(seed ->
+                    new Difference(
+                        seed,
+                        Draw.of(seed),
+                        requireNonNull(before.get(seed)),
+                        requireNonNull(after.get(seed))))
                 .toList(),
             trades);
     comparison.report(baseline.name()).forEach(out::println);

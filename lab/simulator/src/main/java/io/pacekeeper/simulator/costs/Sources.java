@@ -51,11 +51,10 @@ record Sources(SortedMap<String, byte[]> files) {
     try {
       MessageDigest digest = MessageDigest.getInstance("SHA-256");
       digest.update(libraries.getBytes(UTF_8));
-      files.forEach(
-          (name, content) -> {
-            digest.update(("\0" + name + "\0").getBytes(UTF_8));
-            digest.update(content);
-          });
+      files.forEach((name, content) -> {
+        digest.update(("\0" + name + "\0").getBytes(UTF_8));
+        digest.update(content);
+      });
       return HexFormat.of().formatHex(digest.digest(), 0, 8);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);

@@ -69,14 +69,13 @@ record Trades(List<Kind> kinds) {
   private static Kind kind(String text) {
     Kind kind =
         Kind.parse(text)
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        "The trade `"
-                            + text
-                            + "` in "
-                            + FILE
-                            + " is no kind of seed: copy one kind from a line WORSE of lab/costs."));
+            .orElseThrow(() ->
+                new Refusal(
+                    "The trade `"
+                        + text
+                        + "` in "
+                        + FILE
+                        + " is no kind of seed: copy one kind from a line WORSE of lab/costs."));
     if (NEVER.contains(kind.family())) {
       throw new Refusal(
           "Overlaps and errors are never a trade: delete `" + text + "` from " + FILE + ".");

@@ -68,12 +68,11 @@ final class AReturnEndsTheFencing implements Invariant {
   }
 
   private void fellSilent(String process) {
-    callers.forEach(
-        (victim, caller) -> {
-          if (caller.equals(process)) {
-            inDoubt.add(victim);
-          }
-        });
+    callers.forEach((victim, caller) -> {
+      if (caller.equals(process)) {
+        inDoubt.add(victim);
+      }
+    });
   }
 
   private void note(DocumentChange change, World world) {

@@ -38,12 +38,11 @@ final class HostFaults {
     cluster.supervise(false);
     cluster
         .history()
-        .keep(
-            (happening, world) -> {
-              if (happening instanceof Happening.ProcessEnded ended) {
-                restartLater(world.nodeOf(ended.process()));
-              }
-            });
+        .keep((happening, world) -> {
+          if (happening instanceof Happening.ProcessEnded ended) {
+            restartLater(world.nodeOf(ended.process()));
+          }
+        });
   }
 
   private void restartLater(String node) {

@@ -33,8 +33,7 @@ final class OnWaitsForItsOff implements Invariant {
 
   private boolean isCutting(Happening.DeviceCalled on) {
     return cuts.stream()
-        .anyMatch(
-            cut ->
-                cut.process().equals(on.process()) && cut.call().node().equals(on.call().node()));
+        .anyMatch(cut ->
+            cut.process().equals(on.process()) && cut.call().node().equals(on.call().node()));
   }
 }

@@ -89,13 +89,9 @@ public final class HealedClusterRestsAndServes implements Invariant {
   /** Returns what a node shows of a service that is not active there; null if there is nothing. */
   private @Nullable String stalePublication(World world) {
     Map<String, Set<String>> servedOn = new TreeMap<>();
-    served.forEach(
-        (name, processes) ->
-            processes.forEach(
-                process ->
-                    servedOn
-                        .computeIfAbsent(world.nodeOf(process), node -> new TreeSet<>())
-                        .add(name)));
+    served.forEach((name, processes) ->
+        processes.forEach(process ->
+            servedOn.computeIfAbsent(world.nodeOf(process), node -> new TreeSet<>()).add(name)));
     for (Map.Entry<String, Set<String>> node : servedOn.entrySet()) {
       Stored stored = world.stored(DocumentKey.member(node.getKey()));
       MemberDocument member = stored == null ? null : stored.as(MemberDocument.class);

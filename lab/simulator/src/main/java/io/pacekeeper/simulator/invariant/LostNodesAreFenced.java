@@ -76,10 +76,9 @@ public final class LostNodesAreFenced implements Invariant {
   /** Returns whether a node has missed a renewal, and is yet to be fenced. */
   public boolean isPending(World world) {
     return silences.values().stream()
-        .anyMatch(
-            one ->
-                world.nanos() - one.sinceNanos > one.lease.length().toNanos() / 4
-                    && cameUp(one, world));
+        .anyMatch(one ->
+            world.nanos() - one.sinceNanos > one.lease.length().toNanos() / 4
+                && cameUp(one, world));
   }
 
   @Override
@@ -99,11 +98,10 @@ public final class LostNodesAreFenced implements Invariant {
         && warned.kind() == Warning.Kind.FENCING) {
       silences
           .entrySet()
-          .removeIf(
-              one ->
-                  warned.warning().contains(one.getKey())
-                      && one.getValue().revoked
-                      && isExhausted(one.getValue()));
+          .removeIf(one ->
+              warned.warning().contains(one.getKey())
+                  && one.getValue().revoked
+                  && isExhausted(one.getValue()));
     } else if (happening instanceof Happening.StoreWentBack
         || happening instanceof Happening.ReplicaPromoted) {
       silences.clear();
@@ -155,10 +153,9 @@ public final class LostNodesAreFenced implements Invariant {
     if (document instanceof FencingDocument fencing) {
       return fencing.confirmations().stream()
           .filter(one -> one.incarnation().equals(incarnation))
-          .anyMatch(
-              one ->
-                  one.means() == FencingDocument.Means.COMPANION
-                      || one.means() == FencingDocument.Means.HAND);
+          .anyMatch(one ->
+              one.means() == FencingDocument.Means.COMPANION
+                  || one.means() == FencingDocument.Means.HAND);
     }
     return document instanceof LeaseDocument lease
         && (lease.state() == LeaseDocument.State.RELEASED

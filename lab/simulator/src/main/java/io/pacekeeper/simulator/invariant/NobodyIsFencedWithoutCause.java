@@ -59,10 +59,9 @@ public final class NobodyIsFencedWithoutCause implements Invariant {
     ConfigDocument before = config(change.before());
     ConfigDocument after = config(change.after());
     return after.tickets().entrySet().stream()
-        .anyMatch(
-            ticket ->
-                ticket.getValue() == TicketStatus.REVOKED
-                    && before.tickets().get(ticket.getKey()) == TicketStatus.GRANTED);
+        .anyMatch(ticket ->
+            ticket.getValue() == TicketStatus.REVOKED
+                && before.tickets().get(ticket.getKey()) == TicketStatus.GRANTED);
   }
 
   private static ConfigDocument config(@Nullable Stored stored) {

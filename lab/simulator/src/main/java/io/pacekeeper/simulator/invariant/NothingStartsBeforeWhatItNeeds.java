@@ -236,21 +236,20 @@ public final class NothingStartsBeforeWhatItNeeds implements Invariant {
   private void forgetDroppedStops(String node, ReportDocument report) {
     report
         .resources()
-        .forEach(
-            (name, state) -> {
-              Need stop = need(Operation.STOP, name).on(node);
-              Long token = newest(stop, report.consumed().token());
-              if (token != null
-                  && state.phase() == ResourceState.Phase.STARTED
-                  && state.token() < token) {
-                dropped.add(new Done(stop, token));
-                Need start = need(Operation.START, name).on(node);
-                Long restart = newest(start, report.consumed().token());
-                if (restart != null && restart >= token) {
-                  dropped.add(new Done(start, restart));
-                }
-              }
-            });
+        .forEach((name, state) -> {
+          Need stop = need(Operation.STOP, name).on(node);
+          Long token = newest(stop, report.consumed().token());
+          if (token != null
+              && state.phase() == ResourceState.Phase.STARTED
+              && state.token() < token) {
+            dropped.add(new Done(stop, token));
+            Need start = need(Operation.START, name).on(node);
+            Long restart = newest(start, report.consumed().token());
+            if (restart != null && restart >= token) {
+              dropped.add(new Done(start, restart));
+            }
+          }
+        });
   }
 
   private void require(Need need, Happening.OperationBegan began) {

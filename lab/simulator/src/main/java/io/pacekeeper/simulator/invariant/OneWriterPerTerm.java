@@ -67,9 +67,8 @@ public final class OneWriterPerTerm implements Invariant {
                 && orders.actions().isEmpty();
     return ended
         && written.changes().stream()
-            .anyMatch(
-                other ->
-                    document(other.after()) instanceof TermDocument term && !term.hold().isZero());
+            .anyMatch(other ->
+                document(other.after()) instanceof TermDocument term && !term.hold().isZero());
   }
 
   /** Its length may be what is left of it. */
@@ -89,11 +88,10 @@ public final class OneWriterPerTerm implements Invariant {
           && document(orders.after()) instanceof OrdersDocument copy
           && copy.equals(plan.orders().get(orders.key().node()))) {
         return written.changes().stream()
-            .anyMatch(
-                other ->
-                    document(other.after()) instanceof LeaseDocument lease
-                        && lease.state().isOver()
-                        && lease.incarnation().equals(plan.incarnation()));
+            .anyMatch(other ->
+                document(other.after()) instanceof LeaseDocument lease
+                    && lease.state().isOver()
+                    && lease.incarnation().equals(plan.incarnation()));
       }
     }
     return false;

@@ -33,13 +33,12 @@ public final class OnlyTheDeadAreConfirmed implements Invariant {
         fencing.confirmations().stream()
             .filter(one -> one.means() == Means.COMPANION || one.means() == Means.DEVICE)
             .filter(known::add)
-            .forEach(
-                one ->
-                    require(
-                        written.process(),
-                        one.incarnation(),
-                        one.means() == Means.COMPANION && !one.isBySuccessor(),
-                        world));
+            .forEach(one ->
+                require(
+                    written.process(),
+                    one.incarnation(),
+                    one.means() == Means.COMPANION && !one.isBySuccessor(),
+                    world));
       }
     }
   }

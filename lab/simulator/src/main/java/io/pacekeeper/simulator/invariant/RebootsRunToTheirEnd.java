@@ -147,28 +147,26 @@ public final class RebootsRunToTheirEnd implements Invariant {
     // That host runs on its other supply, so nobody has to say that it may be off.
     reboots
         .entrySet()
-        .removeIf(
-            one ->
-                one.getKey().node().equals(renewing)
-                    && one.getValue().off
-                    && world.isGone(one.getValue().caller));
+        .removeIf(one ->
+            one.getKey().node().equals(renewing)
+                && one.getValue().off
+                && world.isGone(one.getValue().caller));
     if (reboots.values().stream().anyMatch(one -> isOpen(one, world) && !runs(one.caller, world))) {
       status.get().warnings().forEach(this::warned);
     }
-    reboots.forEach(
-        (supply, reboot) -> {
-          if (isOpen(reboot, world) && deadline.hasPassed(reboot.sinceNanos, Duration.ZERO)) {
-            throw new InvariantViolation(
-                RebootsRunToTheirEnd.class,
-                "%s had %s switch %s off, and %s"
-                    .formatted(
-                        reboot.caller,
-                        supply.device(),
-                        supply.node(),
-                        runs(reboot.caller, world)
-                            ? "does not switch it on"
-                            : "no warning says that it may be off"));
-          }
-        });
+    reboots.forEach((supply, reboot) -> {
+      if (isOpen(reboot, world) && deadline.hasPassed(reboot.sinceNanos, Duration.ZERO)) {
+        throw new InvariantViolation(
+            RebootsRunToTheirEnd.class,
+            "%s had %s switch %s off, and %s"
+                .formatted(
+                    reboot.caller,
+                    supply.device(),
+                    supply.node(),
+                    runs(reboot.caller, world)
+                        ? "does not switch it on"
+                        : "no warning says that it may be off"));
+      }
+    });
   }
 }

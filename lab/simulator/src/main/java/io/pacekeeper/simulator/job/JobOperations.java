@@ -170,13 +170,12 @@ final class JobOperations implements OperationRunner {
   void requireOnTime() {
     if (!process.timeline().isOver()) {
       Duration usual = jobs.period.multipliedBy(5);
-      active.forEach(
-          (id, job) ->
-              SimulatedJobs.require(
-                  now().nanos() - job.beganNanos < usual.toNanos()
-                      || job.latest.plus(usual).isAfter(now().wall()),
-                  "JobsGoOn",
-                  id + " has not run on " + process.name() + " since " + job.latest));
+      active.forEach((id, job) ->
+          SimulatedJobs.require(
+              now().nanos() - job.beganNanos < usual.toNanos()
+                  || job.latest.plus(usual).isAfter(now().wall()),
+              "JobsGoOn",
+              id + " has not run on " + process.name() + " since " + job.latest));
     }
   }
 

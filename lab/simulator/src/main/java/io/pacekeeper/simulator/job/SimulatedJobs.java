@@ -135,32 +135,28 @@ public final class SimulatedJobs {
     this.period = period;
     this.accounts = new DueTimeAccounts(period, this::losesNothing);
     cluster.history().keep(accounts);
-    cluster.idleJobs(
-        (id, process) -> {
-          Call call = last.get(id);
-          return ids.contains(id)
-              && (call == null || call.returned || !call.process.equals(process));
-        });
-    cluster.wrapOperations(
-        process -> {
-          JobOperations operations = new JobOperations(this, process);
-          processes.add(operations);
-          return operations;
-        });
+    cluster.idleJobs((id, process) -> {
+      Call call = last.get(id);
+      return ids.contains(id) && (call == null || call.returned || !call.process.equals(process));
+    });
+    cluster.wrapOperations(process -> {
+      JobOperations operations = new JobOperations(this, process);
+      processes.add(operations);
+      return operations;
+    });
     cluster
         .history()
-        .keep(
-            (happening, world) -> {
-              if (happening instanceof Happening.StoreWentBack || marksNewTimeline(happening)) {
-                newest.values().forEach(call -> call.beforeRestore = true);
-                unsavedSinceRestore.addAll(ids);
-              }
-              if (happening instanceof Happening.Written written) {
-                written.changes().stream()
-                    .filter(change -> change.key().kind() == DocumentKey.Kind.CHECKPOINTS)
-                    .forEach(this::checkpointsChanged);
-              }
-            });
+        .keep((happening, world) -> {
+          if (happening instanceof Happening.StoreWentBack || marksNewTimeline(happening)) {
+            newest.values().forEach(call -> call.beforeRestore = true);
+            unsavedSinceRestore.addAll(ids);
+          }
+          if (happening instanceof Happening.Written written) {
+            written.changes().stream()
+                .filter(change -> change.key().kind() == DocumentKey.Kind.CHECKPOINTS)
+                .forEach(this::checkpointsChanged);
+          }
+        });
   }
 
   private void checkpointsChanged(DocumentChange change) {

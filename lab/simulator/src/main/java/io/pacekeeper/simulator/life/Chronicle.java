@@ -57,10 +57,9 @@ record Chronicle(ObservedCalls observed, Instant origin) {
   private static boolean isTrue(@Nullable String node, long from, long until, List<Running> runs) {
     return node == null
         ? runs.stream()
-            .noneMatch(
-                one ->
-                    one.fromNanos < until
-                        && from < Longs.min(one.untilNanos, one.frozenNanos, one.failedNanos))
+            .noneMatch(one ->
+                one.fromNanos < until
+                    && from < Longs.min(one.untilNanos, one.frozenNanos, one.failedNanos))
         : runs.stream()
             .anyMatch(
                 one -> one.node.equals(node) && one.fromNanos <= from && until <= one.untilNanos);

@@ -110,18 +110,16 @@ final class Life {
     cluster.history().keep(new NobodyIsFencedWithoutCause());
     cluster
         .behaviour()
-        .lackDatabase(
-            (name, operation) ->
-                model.databaseAway
-                    && (operation == Operation.START || operation == Operation.MONITOR)
-                    && Feature.needsDatabase(InstanceName.resource(name)));
+        .lackDatabase((name, operation) ->
+            model.databaseAway
+                && (operation == Operation.START || operation == Operation.MONITOR)
+                && Feature.needsDatabase(InstanceName.resource(name)));
     cluster
         .behaviour()
-        .sicken(
-            (process, name) ->
-                model.worksOn(InstanceName.resource(name), cluster.nodeOf(process))
-                    ? Optional.empty()
-                    : Optional.of(ailment.course()));
+        .sicken((process, name) ->
+            model.worksOn(InstanceName.resource(name), cluster.nodeOf(process))
+                ? Optional.empty()
+                : Optional.of(ailment.course()));
   }
 
   void atEachRest(Consumer<Rest> consumer) {

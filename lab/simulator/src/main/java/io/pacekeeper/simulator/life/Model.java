@@ -126,20 +126,19 @@ final class Model {
         .removeIf(
             node -> node.state == State.LEFT && !standby.contains(node.name) && !hasOwnCode(node));
     inForce.keySet().removeIf(id -> nodes(node -> node.declared.containsKey(id)).isEmpty());
-    inForce.forEach(
-        (id, definitions) -> {
-          Set<ResourceDefinition> declared = new LinkedHashSet<>();
-          newest(id).forEach(node -> declared.add(node.declared.get(id)));
-          // A node that is down brings its definition back if it is the last of its application.
-          newest(id).stream()
-              .filter(this::isLastOfItsApplication)
-              .forEach(node -> definitions.add(node.declared.get(id)));
-          if (declared.size() == 1
-              && (!renumbers(definitions) || replaces(declared.iterator().next(), definitions))) {
-            definitions.clear();
-            definitions.addAll(declared);
-          }
-        });
+    inForce.forEach((id, definitions) -> {
+      Set<ResourceDefinition> declared = new LinkedHashSet<>();
+      newest(id).forEach(node -> declared.add(node.declared.get(id)));
+      // A node that is down brings its definition back if it is the last of its application.
+      newest(id).stream()
+          .filter(this::isLastOfItsApplication)
+          .forEach(node -> definitions.add(node.declared.get(id)));
+      if (declared.size() == 1
+          && (!renumbers(definitions) || replaces(declared.iterator().next(), definitions))) {
+        definitions.clear();
+        definitions.addAll(declared);
+      }
+    });
   }
 
   private boolean isLastOfItsApplication(Node node) {
@@ -180,11 +179,10 @@ final class Model {
    */
   private boolean isCanary(Node node) {
     List<Node> peers =
-        nodes(
-            other ->
-                other.runs()
-                    && !other.name.equals(node.name)
-                    && other.release.application().equals(node.release.application()));
+        nodes(other ->
+            other.runs()
+                && !other.name.equals(node.name)
+                && other.release.application().equals(node.release.application()));
     return !node.upgraded
         && !peers.isEmpty()
         && peers.stream().allMatch(other -> other.release.version() != node.release.version());
@@ -225,13 +223,12 @@ final class Model {
   boolean hasRivals() {
     return nodes.values().stream().map(node -> node.release.application()).distinct().count() > 1
         || inForce.entrySet().stream()
-            .anyMatch(
-                service -> {
-                  Set<ResourceDefinition> all = new LinkedHashSet<>(service.getValue());
-                  nodes(node -> node.declared.containsKey(service.getKey()))
-                      .forEach(node -> all.add(node.declared.get(service.getKey())));
-                  return renumbers(all);
-                });
+            .anyMatch(service -> {
+              Set<ResourceDefinition> all = new LinkedHashSet<>(service.getValue());
+              nodes(node -> node.declared.containsKey(service.getKey()))
+                  .forEach(node -> all.add(node.declared.get(service.getKey())));
+              return renumbers(all);
+            });
   }
 
   boolean isDeclared(ResourceDefinition service) {

@@ -36,10 +36,8 @@ final class NoBlindSpot {
     int places = facts.workload.threads();
     List<Instance> running =
         facts.all().stream()
-            .filter(
-                it ->
-                    (it.inMonitor || facts.now() - it.monitorEndedAt < HANDOVER)
-                        && it.isOn(one.node))
+            .filter(it ->
+                (it.inMonitor || facts.now() - it.monitorEndedAt < HANDOVER) && it.isOn(one.node))
             .toList();
     if (running.stream().anyMatch(it -> it.service.equals(one.service))) {
       return running.size() < places * 7 / 8 ? 0 : 1 + one.service.shards() * 3L / places;

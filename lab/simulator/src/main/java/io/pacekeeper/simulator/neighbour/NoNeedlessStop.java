@@ -113,16 +113,14 @@ final class NoNeedlessStop {
         facts.inRun.getAsBoolean()
             && !job.mayStop
             && unit.stream()
-                .anyMatch(
-                    it ->
-                        it == job || (one.service.isSingle() && job.service.dependsOn(it.service)));
+                .anyMatch(it ->
+                    it == job || (one.service.isSingle() && job.service.dependsOn(it.service)));
     return !underRun
         && (unit.stream()
                 .map(it -> it.service.ties().prefers())
-                .anyMatch(
-                    node ->
-                        !node.equals(one.node)
-                            && (facts.isOpen(node) || facts.unnoticed().contains(node)))
+                .anyMatch(node ->
+                    !node.equals(one.node)
+                        && (facts.isOpen(node) || facts.unnoticed().contains(node)))
             || unit.stream()
                 .map(it -> it.service.boundTo())
                 .filter(needs -> needs != null && !needs.leader().equals(one.service.leader()))
@@ -186,24 +184,20 @@ final class NoNeedlessStop {
   private boolean makesRoom(Instance one) {
     List<Instance> homeless =
         facts.all().stream()
-            .filter(
-                it ->
-                    !it.service.isSharded()
-                        && (!it.isActive() || it.mayStop)
-                        && facts.nodesFor(it).contains(one.node))
+            .filter(it ->
+                !it.service.isSharded()
+                    && (!it.isActive() || it.mayStop)
+                    && facts.nodesFor(it).contains(one.node))
             .toList();
     int demand = Facts.memory(homeless.stream());
     if (room(one.node) < demand
         && homeless.stream()
-            .anyMatch(
-                it ->
-                    facts.isMoved(it, one.node::equals)
-                        || ((one.service.isSharded() || outranks(it, one))
-                            && facts.nodesFor(it).stream()
-                                .noneMatch(
-                                    node ->
-                                        !it.failedStarts.containsKey(node)
-                                            && room(node) >= demand)))) {
+            .anyMatch(it ->
+                facts.isMoved(it, one.node::equals)
+                    || ((one.service.isSharded() || outranks(it, one))
+                        && facts.nodesFor(it).stream()
+                            .noneMatch(node ->
+                                !it.failedStarts.containsKey(node) && room(node) >= demand)))) {
       return true;
     }
     Service needs = one.service.boundTo();

@@ -99,12 +99,11 @@ final class NoNeedlessWait {
     // A restart takes two places of the batch.
     return facts.living.stream()
         .filter(where)
-        .anyMatch(
-            node ->
-                batch > 0
-                    ? busy.size() >= batch / 3
-                    : busy.stream().filter(it -> it.isOn(node)).count()
-                        >= facts.workload.threads() * 7L / 8);
+        .anyMatch(node ->
+            batch > 0
+                ? busy.size() >= batch / 3
+                : busy.stream().filter(it -> it.isOn(node)).count()
+                    >= facts.workload.threads() * 7L / 8);
   }
 
   private boolean lacksWhatItNeeds(Instance one) {
@@ -136,12 +135,11 @@ final class NoNeedlessWait {
   private boolean awaitsDependents(Instance one) {
     boolean whole = facts.of(one.service).stream().noneMatch(Instance::goesOn);
     return facts.all().stream()
-        .anyMatch(
-            it ->
-                it.state == State.STOPPING
-                    && it.service.kind() != Service.Kind.JOB
-                    && it.service.dependsOn(one.service)
-                    && (whole || (one.service.isClone() && it.isOn(one.node))));
+        .anyMatch(it ->
+            it.state == State.STOPPING
+                && it.service.kind() != Service.Kind.JOB
+                && it.service.dependsOn(one.service)
+                && (whole || (one.service.isClone() && it.isOn(one.node))));
   }
 
   /** Others that need a node may get the room first. */
@@ -163,15 +161,13 @@ final class NoNeedlessWait {
         && (facts.nodesFor(one).stream()
                 .noneMatch(node -> facts.free(node, it -> !it.service.isSharded()) >= demand)
             || facts.nodesFor(one).stream()
-                .anyMatch(
-                    node ->
-                        isCleared(node, demand)
-                            && (facts.isMoved(one, node::equals)
-                                || facts.nodesFor(one).stream()
-                                    .noneMatch(
-                                        other ->
-                                            !one.failedStarts.containsKey(other)
-                                                && facts.free(other, any -> true) >= demand))));
+                .anyMatch(node ->
+                    isCleared(node, demand)
+                        && (facts.isMoved(one, node::equals)
+                            || facts.nodesFor(one).stream()
+                                .noneMatch(other ->
+                                    !one.failedStarts.containsKey(other)
+                                        && facts.free(other, any -> true) >= demand))));
   }
 
   /** Returns whether stops are making room that a node lacks. */
@@ -194,9 +190,8 @@ final class NoNeedlessWait {
     }
     List<Instance> stops =
         facts.all().stream()
-            .filter(
-                it ->
-                    it.state == State.STOPPING && it.isOn(one.node) && it.service.dependsOn(clone))
+            .filter(it ->
+                it.state == State.STOPPING && it.isOn(one.node) && it.service.dependsOn(clone))
             .filter(it -> it.service.kind() != Service.Kind.JOB)
             .toList();
     return !stops.isEmpty()

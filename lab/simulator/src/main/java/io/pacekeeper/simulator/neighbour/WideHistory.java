@@ -68,11 +68,10 @@ final class WideHistory {
     cluster.history().omit(DecisionsCanBeRepeated.class);
     cluster
         .history()
-        .keep(
-            (happening, world) -> {
-              stops.check(happening, world);
-              facts.take(happening);
-            });
+        .keep((happening, world) -> {
+          stops.check(happening, world);
+          facts.take(happening);
+        });
     story.add(workload.toString());
   }
 

@@ -258,10 +258,9 @@ final class Incident {
     boolean loses =
         database.holders().stream()
             .filter(sick::contains)
-            .anyMatch(
-                node ->
-                    database.mayWork(node)
-                        && database.entries(node) > database.entries(to) + 2 * INTERVAL);
+            .anyMatch(node ->
+                database.mayWork(node)
+                    && database.entries(node) > database.entries(to) + 2 * INTERVAL);
     require(
         Property.ADVICE, !loses || draw.link() != Link.NONE || status.contains("accept the loss"));
     advance(4 * INTERVAL); // The administrator needs time to read and type.

@@ -51,11 +51,10 @@ final class Fleet {
             .distinct()
             .toList();
     return all.stream()
-        .filter(
-            one ->
-                all.stream()
-                    .filter(other -> other.application().equals(one.application()))
-                    .noneMatch(other -> other.version() > one.version()))
+        .filter(one ->
+            all.stream()
+                .filter(other -> other.application().equals(one.application()))
+                .noneMatch(other -> other.version() > one.version()))
         .toList();
   }
 
@@ -72,10 +71,8 @@ final class Fleet {
     Set<Integer> numbers = new TreeSet<>();
     boolean sharded =
         release.groupOf(service).stream()
-            .flatMap(
-                member ->
-                    shipped.stream()
-                        .flatMap(one -> Stream.ofNullable(one.services().get(member.id()))))
+            .flatMap(member ->
+                shipped.stream().flatMap(one -> Stream.ofNullable(one.services().get(member.id()))))
             .anyMatch(Service::isSharded);
     for (Release other : shipped) {
       for (Service member : release.groupOf(service)) {

@@ -109,20 +109,18 @@ final class MixedJudge {
   /** Services with their code on different nodes cannot both be colocated with a third. */
   private boolean competesForAPlace(Release release, Set<String> tied) {
     return fleet.contenders().stream()
-        .anyMatch(
-            other ->
-                Ties.areOneRelease(release, other)
-                    && hasOwnFollower(release, other, tied)
-                    && hasOwnFollower(other, release, tied));
+        .anyMatch(other ->
+            Ties.areOneRelease(release, other)
+                && hasOwnFollower(release, other, tied)
+                && hasOwnFollower(other, release, tied));
   }
 
   private static boolean hasOwnFollower(Release release, Release other, Set<String> tied) {
     return release.services().values().stream()
-        .anyMatch(
-            one ->
-                tied.contains(one.id())
-                    && one.has(Option.WITH)
-                    && !other.services().containsKey(one.id()));
+        .anyMatch(one ->
+            tied.contains(one.id())
+                && one.has(Option.WITH)
+                && !other.services().containsKey(one.id()));
   }
 
   /** Returns those of these services of which a running node of a release has the code. */
@@ -209,13 +207,11 @@ final class MixedJudge {
         actual.status().nodes().stream()
             .filter(node -> !fleet.runs(node.name()))
             .map(node -> fleet.lastRelease(node.name()))
-            .filter(
-                last ->
-                    fleet.contenders().stream()
-                        .noneMatch(
-                            one ->
-                                one.application().equals(last.application())
-                                    && one.version() > last.version()));
+            .filter(last ->
+                fleet.contenders().stream()
+                    .noneMatch(one ->
+                        one.application().equals(last.application())
+                            && one.version() > last.version()));
     return Stream.concat(fleet.contenders().stream(), down)
         .anyMatch(one -> one.services().containsKey(id));
   }

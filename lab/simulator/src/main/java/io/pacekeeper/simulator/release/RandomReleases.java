@@ -106,12 +106,11 @@ final class RandomReleases {
   }
 
   private static Release retied(Release release, String from, String to) {
-    return release.withServices(
-        all -> {
-          for (Option tie : List.of(Option.AFTER, Option.WITH)) {
-            all.replaceAll((id, one) -> one.get(tie).equals(from) ? one.with(tie, to) : one);
-          }
-        });
+    return release.withServices(all -> {
+      for (Option tie : List.of(Option.AFTER, Option.WITH)) {
+        all.replaceAll((id, one) -> one.get(tie).equals(from) ? one.with(tie, to) : one);
+      }
+    });
   }
 
   private Release setProperty(Release release) {

@@ -62,11 +62,10 @@ final class RandomSteps {
   private static List<Step> withCompanions(List<Step> steps) {
     return steps.stream()
         .filter(step -> !(step instanceof Step.CutOff))
-        .map(
-            step ->
-                step instanceof Step.End end && end.how() == Ending.LOSES_HOST
-                    ? new Step.End(end.node(), Ending.IS_KILLED)
-                    : step)
+        .map(step ->
+            step instanceof Step.End end && end.how() == Ending.LOSES_HOST
+                ? new Step.End(end.node(), Ending.IS_KILLED)
+                : step)
         .toList();
   }
 

@@ -161,11 +161,10 @@ final class ReleaseLife {
         actual.status().nodes().stream()
             .filter(node -> node.membership() == Membership.OFFLINE && !fleet.runs(node.name()))
             .map(NodeStatus::name)
-            .filter(
-                node ->
-                    Pattern.compile("pk cluster node delete " + node + "\\b")
-                        .matcher(actual.said())
-                        .find())
+            .filter(node ->
+                Pattern.compile("pk cluster node delete " + node + "\\b")
+                    .matcher(actual.said())
+                    .find())
             .toList();
     for (String node : named) {
       tell("pk cluster node delete " + node);

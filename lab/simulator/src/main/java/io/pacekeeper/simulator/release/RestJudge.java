@@ -90,11 +90,10 @@ record RestJudge(Fleet fleet, FreshClusters fresh) {
             .distinct()
             .toList();
     return followed.stream()
-        .anyMatch(
-            with ->
-                ((with.kind().numbered() || followed.size() > 1)
-                        && !actual.nodes(with.id()).equals(expected.nodes(with.id())))
-                    || followsOtherPlaces(release, with.id(), actual, expected));
+        .anyMatch(with ->
+            ((with.kind().numbered() || followed.size() > 1)
+                    && !actual.nodes(with.id()).equals(expected.nodes(with.id())))
+                || followsOtherPlaces(release, with.id(), actual, expected));
   }
 
   /** Returns whether a release lets services go on running that it would not start. */

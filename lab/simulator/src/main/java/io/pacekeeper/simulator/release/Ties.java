@@ -54,12 +54,11 @@ final class Ties {
       }
     }
     return ids.stream()
-        .<Set<String>>map(
-            id -> {
-              Set<String> tied = new TreeSet<>(Graphs.reachableNodes(ties, id));
-              tied.retainAll(ids);
-              return tied;
-            })
+        .<Set<String>>map(id -> {
+          Set<String> tied = new TreeSet<>(Graphs.reachableNodes(ties, id));
+          tied.retainAll(ids);
+          return tied;
+        })
         .distinct()
         .toList();
   }
@@ -70,10 +69,9 @@ final class Ties {
         && one.properties().equals(other.properties())
         && Maps.difference(one.services(), other.services()).entriesDiffering().isEmpty()
         && Option.GROUP.values.stream()
-            .allMatch(
-                group ->
-                    one.find(group).isEmpty()
-                        || other.find(group).isEmpty()
-                        || one.find(group).equals(other.find(group)));
+            .allMatch(group ->
+                one.find(group).isEmpty()
+                    || other.find(group).isEmpty()
+                    || one.find(group).equals(other.find(group)));
   }
 }

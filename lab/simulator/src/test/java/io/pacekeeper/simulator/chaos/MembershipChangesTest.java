@@ -63,41 +63,39 @@ class MembershipChangesTest {
   @Test
   void eachNodeIsStoppedAndStartedAndServesAgain() {
     LongStream.range(0, 20)
-        .forEach(
-            seed -> {
-              SimulatedCluster cluster = started(seed);
-              MembershipChanges life = life(cluster);
-              for (SimulatedNode node : cluster.nodes()) {
-                String former = lease(cluster, node.name()).incarnation();
-                life.want(List.of(node.name()), false);
-                assertThat(cluster.runUntil(SOON, () -> isStopped(cluster, node.name()))).isTrue();
-                assertThat(node.process()).as("its JVM").isNotNull();
-                life.want(List.of(node.name()), true);
-                awaitWhole(cluster, SOON, Duration.ZERO);
-                assertThat(lease(cluster, node.name()).incarnation()).isNotEqualTo(former);
-              }
-              awaitWhole(cluster, RESTS_WITHIN, REST);
-            });
+        .forEach(seed -> {
+          SimulatedCluster cluster = started(seed);
+          MembershipChanges life = life(cluster);
+          for (SimulatedNode node : cluster.nodes()) {
+            String former = lease(cluster, node.name()).incarnation();
+            life.want(List.of(node.name()), false);
+            assertThat(cluster.runUntil(SOON, () -> isStopped(cluster, node.name()))).isTrue();
+            assertThat(node.process()).as("its JVM").isNotNull();
+            life.want(List.of(node.name()), true);
+            awaitWhole(cluster, SOON, Duration.ZERO);
+            assertThat(lease(cluster, node.name()).incarnation()).isNotEqualTo(former);
+          }
+          awaitWhole(cluster, RESTS_WITHIN, REST);
+        });
   }
 
   @Test
   void allNodesAreStoppedAtOnceAndStartedAgain() {
     LongStream.range(0, 20)
-        .forEach(
-            seed -> {
-              SimulatedCluster cluster = started(seed);
-              MembershipChanges life = life(cluster);
-              List<String> all = cluster.nodes().stream().map(SimulatedNode::name).toList();
-              life.want(all, false);
-              // Well within the drain timeout of eight seconds: the DC has it stopped in order.
-              assertThat(
-                      cluster.runUntil(
-                          Duration.ofSeconds(5),
-                          () -> all.stream().allMatch(node -> isStopped(cluster, node))))
-                  .isTrue();
-              life.want(all, true);
-              awaitWhole(cluster, RESTS_WITHIN, REST);
-            });
+        .forEach(seed -> {
+          SimulatedCluster cluster = started(seed);
+          MembershipChanges life = life(cluster);
+          List<String> all = cluster.nodes().stream().map(SimulatedNode::name).toList();
+          life.want(all, false);
+          // Well within the drain timeout of eight seconds: the DC has it stopped in order.
+          assertThat(
+                  cluster.runUntil(
+                      Duration.ofSeconds(5),
+                      () -> all.stream().allMatch(node -> isStopped(cluster, node))))
+              .isTrue();
+          life.want(all, true);
+          awaitWhole(cluster, RESTS_WITHIN, REST);
+        });
   }
 
   @Test

@@ -42,11 +42,11 @@ class BaselineTest {
     changelog =
         new Changelog(
             """
-        | unreleased | the newest | 12 |
-        | 0.10.0 | `%s` | 12 |
-        | 0.9.0 | `%s` | 12 |
-        | 0.8.0 | `0123abcd` | 12 |
-        """
+            | unreleased | the newest | 12 |
+            | 0.10.0 | `%s` | 12 |
+            | 0.9.0 | `%s` | 12 |
+            | 0.8.0 | `0123abcd` | 12 |
+            """
                 .formatted(git.commit("HEAD~1").orElseThrow(), git.commit("HEAD~3").orElseThrow()));
   }
 

@@ -73,13 +73,11 @@ class CalmHistoriesTest {
     cluster.history().keep(new NobodyIsFencedWithoutCause());
     cluster
         .behaviour()
-        .follow(
-            (process, call) -> {
-              boolean begins =
-                  call.operation() == Operation.START || call.operation() == Operation.PROMOTE;
-              return new Course(
-                  random.between(0, SLOW.toNanos() / (begins ? 2 : 1_000)), null, false);
-            });
+        .follow((process, call) -> {
+          boolean begins =
+              call.operation() == Operation.START || call.operation() == Operation.PROMOTE;
+          return new Course(random.between(0, SLOW.toNanos() / (begins ? 2 : 1_000)), null, false);
+        });
     try {
       cluster.configure();
       for (int step = 0; step < 10; step++) {

@@ -72,14 +72,13 @@ class CheckpointHistoriesTest {
       SimulatedCluster cluster = oneSavingNode(seed);
       cluster
           .history()
-          .keep(
-              (happening, world) -> {
-                if (happening instanceof Happening.SaveAnswered save
-                    && save.answer() instanceof Effect.NotSaved not
-                    && not.refusal() == null) {
-                  uncertain.incrementAndGet();
-                }
-              });
+          .keep((happening, world) -> {
+            if (happening instanceof Happening.SaveAnswered save
+                && save.answer() instanceof Effect.NotSaved not
+                && not.refusal() == null) {
+              uncertain.incrementAndGet();
+            }
+          });
       cluster.startAll();
       cluster.runFor(Duration.ofSeconds(5));
 

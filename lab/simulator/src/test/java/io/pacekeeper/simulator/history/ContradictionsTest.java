@@ -35,14 +35,13 @@ class ContradictionsTest {
     seeds
         .parallel()
         .filter(seed -> failure.get() == null)
-        .forEach(
-            seed -> {
-              try {
-                new Simulation(seed).declareAnything().run();
-              } catch (AssertionError e) {
-                failure.compareAndSet(null, e);
-              }
-            });
+        .forEach(seed -> {
+          try {
+            new Simulation(seed).declareAnything().run();
+          } catch (AssertionError e) {
+            failure.compareAndSet(null, e);
+          }
+        });
     assertThat(failure.get()).isNull();
   }
 }

@@ -64,11 +64,10 @@ class DependentsRestartTest {
     cluster.behaviour().behave();
     comeToRest(cluster);
 
-    needs.forEach(
-        (service, needed) ->
-            assertThat(began.get(service))
-                .as("the start of %s, which needs %s", service, needed)
-                .isGreaterThanOrEqualTo(ended.get(needed)));
+    needs.forEach((service, needed) ->
+        assertThat(began.get(service))
+            .as("the start of %s, which needs %s", service, needed)
+            .isGreaterThanOrEqualTo(ended.get(needed)));
   }
 
   /** The node of s2 drops the restart of s2, and halts just after the DC has ordered s3. */

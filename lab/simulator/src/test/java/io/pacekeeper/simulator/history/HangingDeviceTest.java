@@ -23,12 +23,11 @@ class HangingDeviceTest {
   /** The lease of these clusters outlasts a call of their device, so the call times out first. */
   static Stream<Long> seeds() {
     return LongStream.iterate(1, seed -> seed + 1)
-        .filter(
-            seed -> {
-              SimulationOptions options = SimulationOptions.draw(new SeededRandom(seed));
-              return !options.fencing().devices().isEmpty()
-                  && options.lease().length().compareTo(options.fencingOptions().timeout()) > 0;
-            })
+        .filter(seed -> {
+          SimulationOptions options = SimulationOptions.draw(new SeededRandom(seed));
+          return !options.fencing().devices().isEmpty()
+              && options.lease().length().compareTo(options.fencingOptions().timeout()) > 0;
+        })
         .limit(5)
         .boxed();
   }

@@ -50,15 +50,14 @@ class PeerHistoriesTest {
   private static long run(Seeds seeds, Consumer<PeerHistory> story) {
     return seeds.stream()
         .parallel()
-        .map(
-            seed -> {
-              PeerHistory history = new PeerHistory(seed);
-              if (seeds.isReplay()) {
-                history.listen(System.out::println);
-              }
-              story.accept(history);
-              return history.monitorsOnPromises();
-            })
+        .map(seed -> {
+          PeerHistory history = new PeerHistory(seed);
+          if (seeds.isReplay()) {
+            history.listen(System.out::println);
+          }
+          story.accept(history);
+          return history.monitorsOnPromises();
+        })
         .sum();
   }
 }

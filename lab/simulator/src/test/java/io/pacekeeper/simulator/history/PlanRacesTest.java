@@ -32,13 +32,12 @@ class PlanRacesTest {
     AtomicBoolean used = new AtomicBoolean();
     new Simulation(seed)
         .raceWithPlan()
-        .keep(
-            (happening, world) -> {
-              if (happening instanceof Happening.Written written
-                  && written.changes().stream().anyMatch(PlanRacesTest::isUse)) {
-                used.set(true);
-              }
-            })
+        .keep((happening, world) -> {
+          if (happening instanceof Happening.Written written
+              && written.changes().stream().anyMatch(PlanRacesTest::isUse)) {
+            used.set(true);
+          }
+        })
         .run();
     return used.get();
   }

@@ -278,23 +278,20 @@ class PromotionHistoriesTest {
     NOTHING((test, node) -> {}),
     NODE_DIES((test, node) -> node.kill()),
     NODE_LEAVES((test, node) -> node.leave()),
-    NODE_RESTARTS(
-        (test, node) -> {
-          node.kill();
-          node.start();
-        }),
+    NODE_RESTARTS((test, node) -> {
+      node.kill();
+      node.start();
+    }),
     SERVICES_ARE_MOVED((test, node) -> test.cluster.administrator().standby(node.name(), true)),
     STRANGER_JOINS((test, node) -> test.stranger().start()),
-    STRANGER_JOINS_AND_NODE_LEAVES(
-        (test, node) -> {
-          test.stranger().start();
-          test.cluster.queue().after(ofMillis(100).toNanos(), node::leave);
-        }),
-    STRANGER_JOINS_AND_NODE_DIES(
-        (test, node) -> {
-          test.stranger().start();
-          test.cluster.queue().after(ofMillis(100).toNanos(), node::kill);
-        });
+    STRANGER_JOINS_AND_NODE_LEAVES((test, node) -> {
+      test.stranger().start();
+      test.cluster.queue().after(ofMillis(100).toNanos(), node::leave);
+    }),
+    STRANGER_JOINS_AND_NODE_DIES((test, node) -> {
+      test.stranger().start();
+      test.cluster.queue().after(ofMillis(100).toNanos(), node::kill);
+    });
 
     @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
     private final BiConsumer<PromotionHistoriesTest, SimulatedNode> begin;

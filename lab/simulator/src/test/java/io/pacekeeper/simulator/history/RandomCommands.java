@@ -224,11 +224,10 @@ final class RandomCommands {
     }
     Role role = random.pick(List.of(Role.STARTED, Role.STARTED, Role.PROMOTED));
     Set<String> needing =
-        ids(
-            one ->
-                one.constraints().tickets().stream()
-                    .map(TicketConstraint::role)
-                    .anyMatch(role::equals));
+        ids(one ->
+            one.constraints().tickets().stream()
+                .map(TicketConstraint::role)
+                .anyMatch(role::equals));
     issue(
         command(
             "ticket " + status,

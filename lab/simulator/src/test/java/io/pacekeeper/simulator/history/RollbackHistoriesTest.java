@@ -267,16 +267,15 @@ class RollbackHistoriesTest {
     ConfigDocument open = retire();
     List<Stored> copies =
         cluster.store().backup().documents().stream()
-            .map(
-                one ->
-                    new Stored(
-                        one.key(),
-                        0,
-                        7,
-                        0,
-                        7,
-                        one.key().equals(DocumentKey.CONFIG) ? open : one.document(),
-                        null))
+            .map(one ->
+                new Stored(
+                    one.key(),
+                    0,
+                    7,
+                    0,
+                    7,
+                    one.key().equals(DocumentKey.CONFIG) ? open : one.document(),
+                    null))
             .toList();
 
     cluster.store().restore(new SimulatedStore.Backup(copies, 7), true);

@@ -21,12 +21,11 @@ class SavedDecisionsTest {
   void everyDecisionOfAHistoryIsTakenAgainFromWhatIsSavedOfIt() throws IOException {
     List<SchedulerDecision> decisions = new ArrayList<>();
     new Simulation(5)
-        .keep(
-            (happening, world) -> {
-              if (happening instanceof Happening.Scheduled scheduled) {
-                decisions.add(scheduled.decision());
-              }
-            })
+        .keep((happening, world) -> {
+          if (happening instanceof Happening.Scheduled scheduled) {
+            decisions.add(scheduled.decision());
+          }
+        })
         .run();
 
     assertThat(decisions).hasSizeGreaterThan(20);

@@ -115,21 +115,20 @@ class TimelineTest {
   @Test
   void theHistoryHasWhatTheLeaseStopsAndDemotesInMaintenance() {
     startShop();
-    configure(
-        usual ->
-            new ClusterOptions(
-                /* symmetricCluster= */ true,
-                /* maintenanceMode= */ true,
-                /* stopAllResources= */ false,
-                /* startFailureIsFatal= */ true,
-                usual.maxLease(),
-                usual.fencing(),
-                NoQuorumPolicy.DEMOTE,
-                usual.clusterDelay(),
-                ClusterOptions.DEFAULT_HISTORY_LIMIT,
-                TransitionOptions.DEFAULTS,
-                PlacementOptions.DEFAULTS,
-                /* startFailureIsFinal= */ false));
+    configure(usual ->
+        new ClusterOptions(
+            /* symmetricCluster= */ true,
+            /* maintenanceMode= */ true,
+            /* stopAllResources= */ false,
+            /* startFailureIsFatal= */ true,
+            usual.maxLease(),
+            usual.fencing(),
+            NoQuorumPolicy.DEMOTE,
+            usual.clusterDelay(),
+            ClusterOptions.DEFAULT_HISTORY_LIMIT,
+            TransitionOptions.DEFAULTS,
+            PlacementOptions.DEFAULTS,
+            /* startFailureIsFinal= */ false));
     cluster.runFor(ofSeconds(1));
 
     outage();

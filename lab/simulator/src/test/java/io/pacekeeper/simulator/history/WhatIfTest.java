@@ -24,12 +24,11 @@ class WhatIfTest {
   @ValueSource(longs = {1, 3, 8, 21})
   void everyDecisionOfAHistoryIsShownAsItWasTakenAndCanBePlayedThrough(long seed) {
     new Simulation(seed)
-        .keep(
-            (happening, world) -> {
-              if (happening instanceof Happening.Scheduled scheduled) {
-                look(scheduled.decision());
-              }
-            })
+        .keep((happening, world) -> {
+          if (happening instanceof Happening.Scheduled scheduled) {
+            look(scheduled.decision());
+          }
+        })
         .run();
 
     assertThat(runs).isGreaterThan(20);

@@ -68,12 +68,11 @@ final class BillingCluster implements SimulatedJobs.Application {
     cluster.history().omit(NothingStartsWhileUnclean.class);
     cluster
         .history()
-        .keep(
-            (happening, world) -> {
-              if (happening instanceof Happening.Written written) {
-                written.changes().forEach(change -> judge(change.after()));
-              }
-            });
+        .keep((happening, world) -> {
+          if (happening instanceof Happening.Written written) {
+            written.changes().forEach(change -> judge(change.after()));
+          }
+        });
     jobs = SimulatedJobs.of(cluster, List.copyOf(judges.keySet()), ofMinutes(1), this);
     cluster.supervise(false);
     cluster.configure();
@@ -84,11 +83,10 @@ final class BillingCluster implements SimulatedJobs.Application {
   private void judge(Stored stored) {
     if (stored != null && stored.document() instanceof CheckpointsDocument record) {
       JobStatus.of(record.values())
-          .ifPresent(
-              status ->
-                  judges
-                      .get(stored.key().node())
-                      .stored(status, LedgerText.parse(record.ledger()), record.savedAt()));
+          .ifPresent(status ->
+              judges
+                  .get(stored.key().node())
+                  .stored(status, LedgerText.parse(record.ledger()), record.savedAt()));
     }
   }
 

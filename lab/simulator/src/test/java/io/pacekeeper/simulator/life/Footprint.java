@@ -36,13 +36,12 @@ final class Footprint {
   /** Describes each field that holds so many more elements than it did. */
   List<String> grownSince(Footprint earlier, int atLeast) {
     List<String> grown = new ArrayList<>();
-    sizes.forEach(
-        (field, size) -> {
-          int before = earlier.sizes.getOrDefault(field, 0);
-          if (size - before >= atLeast) {
-            grown.add("%s from %s to %s".formatted(field, before, size));
-          }
-        });
+    sizes.forEach((field, size) -> {
+      int before = earlier.sizes.getOrDefault(field, 0);
+      if (size - before >= atLeast) {
+        grown.add("%s from %s to %s".formatted(field, before, size));
+      }
+    });
     return grown;
   }
 

@@ -26,18 +26,17 @@ class JobLivesTest {
     long all =
         seeds.stream()
             .parallel()
-            .map(
-                seed -> {
-                  try {
-                    return calls.applyAsLong(seed);
-                  } catch (RuntimeException | AssertionError e) {
-                    throw new AssertionError(
-                        e
-                            + "\nreplay: mvn test -pl lab/simulator -am -Dtest=JobLivesTest -Dpacekeeper.seed="
-                            + seed,
-                        e);
-                  }
-                })
+            .map(seed -> {
+              try {
+                return calls.applyAsLong(seed);
+              } catch (RuntimeException | AssertionError e) {
+                throw new AssertionError(
+                    e
+                        + "\nreplay: mvn test -pl lab/simulator -am -Dtest=JobLivesTest -Dpacekeeper.seed="
+                        + seed,
+                    e);
+              }
+            })
             .sum();
     if (!seeds.isReplay()) {
       assertThat(all).as("runs that count").isPositive();

@@ -46,28 +46,26 @@ class LongLifeTest {
   void restartsWithNewNamesLeaveNothingBehind() {
     life.start("pod0", RELEASE);
 
-    assertBounded(
-        number -> {
-          String old = "pod" + (number - 1);
-          if (number % 10 == 0) {
-            life.crash(old, false);
-          } else {
-            life.leave(old);
-          }
-          life.start("pod" + number, RELEASE);
-          life.model.ended(old, State.REPLACED);
-          life.pass(Duration.ofSeconds(3));
-        });
+    assertBounded(number -> {
+      String old = "pod" + (number - 1);
+      if (number % 10 == 0) {
+        life.crash(old, false);
+      } else {
+        life.leave(old);
+      }
+      life.start("pod" + number, RELEASE);
+      life.model.ended(old, State.REPLACED);
+      life.pass(Duration.ofSeconds(3));
+    });
   }
 
   @Test
   void servicesThatAreAddedAndRemovedLeaveNothingBehind() {
-    assertBounded(
-        number -> {
-          OLD.forEach(node -> life.add(node, "job" + number));
-          life.pass(Duration.ofSeconds(3));
-          OLD.forEach(node -> life.remove(node, "job" + number));
-        });
+    assertBounded(number -> {
+      OLD.forEach(node -> life.add(node, "job" + number));
+      life.pass(Duration.ofSeconds(3));
+      OLD.forEach(node -> life.remove(node, "job" + number));
+    });
   }
 
   private void assertBounded(IntConsumer change) {

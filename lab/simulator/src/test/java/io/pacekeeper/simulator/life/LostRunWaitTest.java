@@ -82,12 +82,11 @@ class LostRunWaitTest {
     List<ClusterEvent> events = new ArrayList<>();
     cluster
         .history()
-        .keep(
-            (happening, world) -> {
-              if (happening instanceof Happening.Told told) {
-                events.add(told.event());
-              }
-            });
+        .keep((happening, world) -> {
+          if (happening instanceof Happening.Told told) {
+            events.add(told.event());
+          }
+        });
     runUntil(12);
     int version = cluster.stored(DocumentKey.TERM).version();
     runUntil(14);

@@ -64,14 +64,13 @@ class ProhibitionsAgreeWithTheSchedulerTest {
 
   private static Cib withSettings(Cib cib, SeededRandom random) {
     SortedMap<String, ResourceDefinition> resources = new TreeMap<>(cib.resources());
-    resources.replaceAll(
-        (id, definition) -> {
-          String[] setting = random.pick(SETTINGS).split("=");
-          boolean possible = definition.isPromotable() || !setting[1].equals("Unpromoted");
-          return possible && random.chance(0.15)
-              ? Overrides.apply(definition, setting[0], setting[1])
-              : definition;
-        });
+    resources.replaceAll((id, definition) -> {
+      String[] setting = random.pick(SETTINGS).split("=");
+      boolean possible = definition.isPromotable() || !setting[1].equals("Unpromoted");
+      return possible && random.chance(0.15)
+          ? Overrides.apply(definition, setting[0], setting[1])
+          : definition;
+    });
     return cib.withResources(resources);
   }
 

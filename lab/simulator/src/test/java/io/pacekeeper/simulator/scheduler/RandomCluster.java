@@ -352,12 +352,11 @@ public final class RandomCluster {
   private String release(NodeState node) {
     SortedMap<String, Long> released = new TreeMap<>(node.released());
     node.resources()
-        .forEach(
-            (resource, state) -> {
-              if (state.phase() == Phase.STARTED && random.chance(0.5)) {
-                released.put(resource, random.between(1, 100));
-              }
-            });
+        .forEach((resource, state) -> {
+          if (state.phase() == Phase.STARTED && random.chance(0.5)) {
+            released.put(resource, random.between(1, 100));
+          }
+        });
     nodes.put(node.name(), node.withReleased(released));
     return node.name() + " has released " + released;
   }

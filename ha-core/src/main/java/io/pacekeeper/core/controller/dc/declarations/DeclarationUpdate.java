@@ -100,19 +100,18 @@ public final class DeclarationUpdate {
     SortedMap<Long, List<Declaration>> byAge = new TreeMap<>();
     List<Seen> seen = new ArrayList<>(List.of(new Seen(stored.modified(), Presence.UP, true)));
     absenceEnds.keySet().retainAll(nodes.keySet());
-    nodes.forEach(
-        (node, entry) -> {
-          if (isListed(documents, node, entry)) {
-            Stored declared = documents.get(DocumentKey.declared(node));
-            Declaration one = declaration(node, entry, declared, now);
-            long modified = declared == null ? 0 : declared.modified();
-            byAge.computeIfAbsent(modified, age -> new ArrayList<>()).add(one);
-            seen.add(new Seen(modified, one.presence(), one.mayBeActive()));
-            if (declared != null) {
-              steps.add(new Transaction.Check(declared.key(), declared.version()));
-            }
-          }
-        });
+    nodes.forEach((node, entry) -> {
+      if (isListed(documents, node, entry)) {
+        Stored declared = documents.get(DocumentKey.declared(node));
+        Declaration one = declaration(node, entry, declared, now);
+        long modified = declared == null ? 0 : declared.modified();
+        byAge.computeIfAbsent(modified, age -> new ArrayList<>()).add(one);
+        seen.add(new Seen(modified, one.presence(), one.mayBeActive()));
+        if (declared != null) {
+          steps.add(new Transaction.Check(declared.key(), declared.version()));
+        }
+      }
+    });
     if (seen.equals(settled)) {
       return List.of();
     }
@@ -201,12 +200,11 @@ public final class DeclarationUpdate {
       entry
           .facts()
           .resources()
-          .forEach(
-              (name, state) -> {
-                if (state.phase().isPossiblyActive()) {
-                  active.add(InstanceName.resource(name));
-                }
-              });
+          .forEach((name, state) -> {
+            if (state.phase().isPossiblyActive()) {
+              active.add(InstanceName.resource(name));
+            }
+          });
     }
     return active;
   }

@@ -74,12 +74,11 @@ final class IdleNodes {
     List<@Nullable ResourceDefinition> stopping = new ArrayList<>();
     facts
         .resources()
-        .forEach(
-            (name, state) -> {
-              if (state.phase() == ResourceState.Phase.STOPPING) {
-                stopping.add(documents.effective().definitions().get(InstanceName.resource(name)));
-              }
-            });
+        .forEach((name, state) -> {
+          if (state.phase() == ResourceState.Phase.STOPPING) {
+            stopping.add(documents.effective().definitions().get(InstanceName.resource(name)));
+          }
+        });
     // A job that the other release lacks has no definition any more.
     return !stopping.isEmpty()
         && stopping.stream().allMatch(one -> one == null || SlowStops.has(one));

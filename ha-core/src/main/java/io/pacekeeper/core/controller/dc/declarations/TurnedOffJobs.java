@@ -74,14 +74,13 @@ public final class TurnedOffJobs {
     followDefinitions(documents.effective().definitions());
     listed = new ArrayList<>();
     Set<String> next = new HashSet<>();
-    nodes.forEach(
-        (node, entry) -> {
-          var declared = documents.get(DocumentKey.declared(node), DeclaredDocument.class);
-          if (declared != null && DeclarationUpdate.isListed(documents, node, entry)) {
-            listed.add(declared);
-            next.addAll(declared.turnedOff());
-          }
-        });
+    nodes.forEach((node, entry) -> {
+      var declared = documents.get(DocumentKey.declared(node), DeclaredDocument.class);
+      if (declared != null && DeclarationUpdate.isListed(documents, node, entry)) {
+        listed.add(declared);
+        next.addAll(declared.turnedOff());
+      }
+    });
     next.removeIf(this::isDeclared);
     unchecked.addAll(Sets.symmetricDifference(off, next));
     off = next;

@@ -103,18 +103,17 @@ final class DeviceCallCleanup {
     Set<String> finished = requests.finished();
     finished.forEach(node -> settle(node, now));
     List.copyOf(seen.keySet()).forEach(node -> read(node, now));
-    seen.forEach(
-        (node, one) -> {
-          if (isReached(one.untilNanos(), now)
-              && mayWrite(node, now)
-              && !requests.switching().contains(node)) {
-            write(
-                node,
-                document(node).abandoning(one.pending(), now.wall()),
-                () -> warn(node, one.pending()),
-                now);
-          }
-        });
+    seen.forEach((node, one) -> {
+      if (isReached(one.untilNanos(), now)
+          && mayWrite(node, now)
+          && !requests.switching().contains(node)) {
+        write(
+            node,
+            document(node).abandoning(one.pending(), now.wall()),
+            () -> warn(node, one.pending()),
+            now);
+      }
+    });
     nextWriteAtNanos.keySet().removeIf(node -> !seen.containsKey(node) && !finished.contains(node));
   }
 

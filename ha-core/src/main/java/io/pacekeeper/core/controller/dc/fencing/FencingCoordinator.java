@@ -251,14 +251,13 @@ public final class FencingCoordinator {
   private void endWithoutTicket(
       SortedMap<String, NodeTracker.Entry> nodes, Outcome outcome, Moment now) {
     Tickets.toFence(NodeTracker.cib(documents, nodes))
-        .forEach(
-            (node, reason) -> {
-              LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
-              if (lease != null
-                  && (reasons.isAlive(node, lease, nodes, now) || mayLiveOnPromises(node, lease))) {
-                outcome.ended().putIfAbsent(node, "it is to be fenced: " + reason);
-              }
-            });
+        .forEach((node, reason) -> {
+          LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+          if (lease != null
+              && (reasons.isAlive(node, lease, nodes, now) || mayLiveOnPromises(node, lease))) {
+            outcome.ended().putIfAbsent(node, "it is to be fenced: " + reason);
+          }
+        });
   }
 
   private boolean mayLiveOnPromises(String node, LeaseDocument lease) {

@@ -310,10 +310,9 @@ public final class FencingReasons {
     }
     if (node.equals(self.node())) {
       return nodes.entrySet().stream()
-          .anyMatch(
-              other ->
-                  !other.getKey().equals(node)
-                      && other.getValue().facts().membership() == Membership.ONLINE);
+          .anyMatch(other ->
+              !other.getKey().equals(node)
+                  && other.getValue().facts().membership() == Membership.ONLINE);
     }
     return now.nanos() - observations.observe(node, now).sinceNanos()
         < LeaseObservations.silence(lease);

@@ -111,10 +111,9 @@ public final class MembershipAnnouncer {
     if (announced.size() >= nodes.size()) {
       announced
           .entrySet()
-          .removeIf(
-              one ->
-                  one.getValue().membership() == Membership.OFFLINE
-                      && !nodes.containsKey(one.getKey()));
+          .removeIf(one ->
+              one.getValue().membership() == Membership.OFFLINE
+                  && !nodes.containsKey(one.getKey()));
       lapsed.keySet().retainAll(announced.keySet());
     }
   }

@@ -55,42 +55,40 @@ public final class Revocations {
   public FencingCoordinator.Outcome revoke(SortedMap<String, NodeTracker.Entry> nodes, Moment now) {
     List<Transaction.Step> steps = new ArrayList<>();
     List<ClusterEvent> events = new ArrayList<>();
-    nodes.replaceAll(
-        (node, entry) -> {
-          LeaseObservation seen = observations.get(node);
-          boolean observed = !entry.reading().ended() && !node.equals(self.node());
-          if (observed && seen != null && seen.isVacant(now.nanos())) {
-            steps.add(new Transaction.Create(DocumentKey.lease(node), seen.substitute()));
-          }
-          if (!entry.lapsed()) {
-            return entry;
-          }
-          LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
-          if (lease != null
-              && !lease.witnesses().isEmpty()
-              && (!documents.expiryProvesDeath(lease)
-                  || reasons.wasPutOff(node, lease, entry.reading(), now))) {
-            // Store that this expired lease may no longer be extended. Until then, other nodes may
-            // extend it for a holder that cannot reach the store, and a fencing device could power
-            // off a node that is running its services rightfully.
-            DocumentKey key = DocumentKey.lease(node);
-            steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
-            if (documents.expiryProvesDeath(lease)) {
-              // Do not revoke the lease yet. The lease has just been rewritten, which restarts its
-              // expiry timer. A fencing device can use that time to power the node off first.
-              return entry.unclean();
-            }
-          }
-          if (!documents.expiryProvesDeath(lease)) {
-            announcer.lapsed(node, entry);
-            return entry.unclean();
-          }
-          steps.addAll(LostNodeRevocation.steps(self, documents, reasons, node, now));
-          String incarnation = entry.incarnation() == null ? "unknown" : entry.incarnation();
-          events.add(
-              new ClusterEvent.NodeFenced(node, incarnation, ClusterEvent.NodeFenced.BY_LEASE));
-          return entry.revoked(documents, node);
-        });
+    nodes.replaceAll((node, entry) -> {
+      LeaseObservation seen = observations.get(node);
+      boolean observed = !entry.reading().ended() && !node.equals(self.node());
+      if (observed && seen != null && seen.isVacant(now.nanos())) {
+        steps.add(new Transaction.Create(DocumentKey.lease(node), seen.substitute()));
+      }
+      if (!entry.lapsed()) {
+        return entry;
+      }
+      LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
+      if (lease != null
+          && !lease.witnesses().isEmpty()
+          && (!documents.expiryProvesDeath(lease)
+              || reasons.wasPutOff(node, lease, entry.reading(), now))) {
+        // Store that this expired lease may no longer be extended. Until then, other nodes may
+        // extend it for a holder that cannot reach the store, and a fencing device could power
+        // off a node that is running its services rightfully.
+        DocumentKey key = DocumentKey.lease(node);
+        steps.add(Transaction.write(key, documents.get(key), lease.lapsed()));
+        if (documents.expiryProvesDeath(lease)) {
+          // Do not revoke the lease yet. The lease has just been rewritten, which restarts its
+          // expiry timer. A fencing device can use that time to power the node off first.
+          return entry.unclean();
+        }
+      }
+      if (!documents.expiryProvesDeath(lease)) {
+        announcer.lapsed(node, entry);
+        return entry.unclean();
+      }
+      steps.addAll(LostNodeRevocation.steps(self, documents, reasons, node, now));
+      String incarnation = entry.incarnation() == null ? "unknown" : entry.incarnation();
+      events.add(new ClusterEvent.NodeFenced(node, incarnation, ClusterEvent.NodeFenced.BY_LEASE));
+      return entry.revoked(documents, node);
+    });
     return new FencingCoordinator.Outcome(steps, List.of(), events, new TreeMap<>());
   }
 }

@@ -61,12 +61,11 @@ public final class MissingNodeWarnings {
     }
     awaited.keySet().removeIf(node -> isKnown(node, config));
     List<String> overdue = new ArrayList<>();
-    awaited.forEach(
-        (node, until) -> {
-          if (now.nanos() - until >= 0) {
-            overdue.add(node);
-          }
-        });
+    awaited.forEach((node, until) -> {
+      if (now.nanos() - until >= 0) {
+        overdue.add(node);
+      }
+    });
     if (!overdue.isEmpty()) {
       overdue.forEach(awaited::remove);
       out.publish(new ClusterEvent.Warned(self.node(), text(overdue), Warning.Kind.CONFIGURATION));

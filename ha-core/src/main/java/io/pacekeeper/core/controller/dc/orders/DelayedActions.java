@@ -170,12 +170,11 @@ public final class DelayedActions {
         }
       }
     }
-    nodes.forEach(
-        (node, entry) -> {
-          if (entry.facts().membership() == Membership.ONLINE) {
-            entry.facts().resources().forEach((name, state) -> note(node, entry, name, state));
-          }
-        });
+    nodes.forEach((node, entry) -> {
+      if (entry.facts().membership() == Membership.ONLINE) {
+        entry.facts().resources().forEach((name, state) -> note(node, entry, name, state));
+      }
+    });
   }
 
   private void note(String node, NodeTracker.Entry entry, String name, ResourceState state) {
@@ -203,10 +202,9 @@ public final class DelayedActions {
         repeated.stream().map(stop -> act(stop).resource()).collect(Collectors.toSet());
     Set<Act> causes = graph.restarting(waiting);
     // The other instances of what is waiting, and its dependents, start in the same restart.
-    news.removeIf(
-        one ->
-            one.operation() == Operation.START
-                && (waiting.contains(act(one).resource()) || !causes.contains(act(one))));
+    news.removeIf(one ->
+        one.operation() == Operation.START
+            && (waiting.contains(act(one).resource()) || !causes.contains(act(one))));
     Set<String> disturbed =
         ConstraintGraph.reach(
             Lists.transform(news, one -> act(one).resource()),
@@ -248,14 +246,10 @@ public final class DelayedActions {
     return Stream.concat(
             graph.needs(new Act(InstanceName.resource(name), Operation.START)),
             graph.restarting(ids(List.of(name))).stream().map(need -> List.of(need)))
-        .allMatch(
-            anyOf ->
-                anyOf.stream()
-                    .anyMatch(
-                        need ->
-                            isOnlyOn(node, need.resource())
-                                || isKept(need)
-                                || hasInstanceOn(node, need)));
+        .allMatch(anyOf ->
+            anyOf.stream()
+                .anyMatch(need ->
+                    isOnlyOn(node, need.resource()) || isKept(need) || hasInstanceOn(node, need)));
   }
 
   /** Returns whether any instance of a clone meets a need, and one keeps this node. */

@@ -123,18 +123,17 @@ final class NotificationPlanner {
     ofStarts.forEach(
         (node, told) -> views.computeIfAbsent(node, any -> new TreeMap<>()).put(clone, told));
     readers.forEach(node -> views.computeIfAbsent(node, any -> new TreeMap<>()).put(clone, view));
-    receivers.forEach(
-        (node, entry) -> {
-          OrdersDocument orders = entry.orders();
-          ReportDocument report = entry.report();
-          boolean sent = orders != null && view.equals(orders.clones().get(clone));
-          if (!sent) {
-            outdated.add(node);
-          }
-          if (!sent || !entry.consumed() || report == null || report.notifying().contains(clone)) {
-            informed.put(clone, false);
-          }
-        });
+    receivers.forEach((node, entry) -> {
+      OrdersDocument orders = entry.orders();
+      ReportDocument report = entry.report();
+      boolean sent = orders != null && view.equals(orders.clones().get(clone));
+      if (!sent) {
+        outdated.add(node);
+      }
+      if (!sent || !entry.consumed() || report == null || report.notifying().contains(clone)) {
+        informed.put(clone, false);
+      }
+    });
   }
 
   private boolean hasRoomForTransition(ResourceDefinition definition, int size) {
@@ -220,18 +219,15 @@ final class NotificationPlanner {
 
   private List<Place> places(String clone) {
     List<Place> places = new ArrayList<>();
-    nodes.forEach(
-        (node, entry) ->
-            entry
-                .facts()
-                .resources()
-                .forEach(
-                    (name, state) -> {
-                      if (state.phase().isPossiblyActive()
-                          && InstanceName.resource(name).equals(clone)) {
-                        places.add(new Place(name, node, state, entry));
-                      }
-                    }));
+    nodes.forEach((node, entry) ->
+        entry
+            .facts()
+            .resources()
+            .forEach((name, state) -> {
+              if (state.phase().isPossiblyActive() && InstanceName.resource(name).equals(clone)) {
+                places.add(new Place(name, node, state, entry));
+              }
+            }));
     return places;
   }
 

@@ -145,10 +145,9 @@ public final class OrderPlanner {
   private boolean mayRestart(
       List<After> after, String node, NodeTracker.Entry entry, Transition transition) {
     return after.stream()
-        .filter(
-            first ->
-                first.operation() == Operation.STOP
-                    && !node.equals(transition.assignment().get(first.resource())))
+        .filter(first ->
+            first.operation() == Operation.STOP
+                && !node.equals(transition.assignment().get(first.resource())))
         .map(first -> ordered(node, entry.orders(), Operation.START, first.resource()))
         .anyMatch(start -> start != null && isOpen(start, entry));
   }
@@ -202,9 +201,8 @@ public final class OrderPlanner {
     return action != null
         && isOpen(action, entry)
         && action.after().stream()
-            .filter(
-                first ->
-                    first.operation() == Operation.START || first.operation() == Operation.PROMOTE)
+            .filter(first ->
+                first.operation() == Operation.START || first.operation() == Operation.PROMOTE)
             .map(first -> ordered(node, entry.orders(), first.operation(), first.resource()))
             .anyMatch(first -> first != null && isOpen(first, entry));
   }
@@ -410,18 +408,16 @@ public final class OrderPlanner {
       entry
           .facts()
           .resources()
-          .forEach(
-              (resource, state) -> {
-                if (isOpen.test(state)) {
-                  result.add(resource);
-                }
-              });
-      actions.forEach(
-          action -> {
-            if (action.operation() == operation) {
-              result.remove(action.resource());
+          .forEach((resource, state) -> {
+            if (isOpen.test(state)) {
+              result.add(resource);
             }
           });
+      actions.forEach(action -> {
+        if (action.operation() == operation) {
+          result.remove(action.resource());
+        }
+      });
     }
     return result;
   }

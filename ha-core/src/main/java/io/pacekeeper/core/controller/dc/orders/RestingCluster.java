@@ -77,14 +77,13 @@ record RestingCluster(
                 DocumentKey.TERM,
                 DocumentKey.DIRECTIVES,
                 DocumentKey.elected(self.node())));
-    nodes.forEach(
-        (node, entry) ->
-            keys.addAll(
-                List.of(
-                    DocumentKey.node(node),
-                    DocumentKey.orders(node),
-                    DocumentKey.report(node),
-                    isOnline(entry) ? DocumentKey.member(node) : DocumentKey.lease(node))));
+    nodes.forEach((node, entry) ->
+        keys.addAll(
+            List.of(
+                DocumentKey.node(node),
+                DocumentKey.orders(node),
+                DocumentKey.report(node),
+                isOnline(entry) ? DocumentKey.member(node) : DocumentKey.lease(node))));
     List<Stored> basis =
         keys.stream().flatMap(key -> Stream.ofNullable(documents.get(key))).toList();
     // A plan could not compare the member document of a node that is online without its session.
@@ -104,11 +103,10 @@ record RestingCluster(
             && !entry.facts().leaving()
             && (entry.consumed() || entry.orders() == null)
             && entry.facts().resources().values().stream()
-                .noneMatch(
-                    state ->
-                        state.phase() == ResourceState.Phase.STARTING
-                            || state.needsStopAfterFailedStart()
-                            || state.needsStopAfterFailure()));
+                .noneMatch(state ->
+                    state.phase() == ResourceState.Phase.STARTING
+                        || state.needsStopAfterFailedStart()
+                        || state.needsStopAfterFailure()));
   }
 
   private static boolean isOnline(NodeTracker.Entry entry) {

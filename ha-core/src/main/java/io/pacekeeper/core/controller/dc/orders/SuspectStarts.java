@@ -127,12 +127,11 @@ final class SuspectStarts {
     Set<String> names = new HashSet<>(node.reading().unreportedStarts());
     node.facts()
         .resources()
-        .forEach(
-            (name, state) -> {
-              if (state.phase() == ResourceState.Phase.STARTING && !state.waitsToBegin()) {
-                names.add(name);
-              }
-            });
+        .forEach((name, state) -> {
+          if (state.phase() == ResourceState.Phase.STARTING && !state.waitsToBegin()) {
+            names.add(name);
+          }
+        });
     return node.facts().membership() == NodeState.Membership.ONLINE ? names : Set.of();
   }
 }

@@ -52,10 +52,9 @@ final class Faults {
   boolean excuseStop(Service service, String node) {
     return !isUsable(node)
         || hits.stream()
-            .anyMatch(
-                hit ->
-                    service.isOrNeeds(hit.incident.victim())
-                        && (service.shape() == Shape.SINGLE || hit.nodes.contains(node)));
+            .anyMatch(hit ->
+                service.isOrNeeds(hit.incident.victim())
+                    && (service.shape() == Shape.SINGLE || hit.nodes.contains(node)));
   }
 
   /** Ends the faults of the services, so that no check hangs while the cluster closes. */

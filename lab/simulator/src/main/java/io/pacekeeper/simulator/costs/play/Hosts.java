@@ -137,20 +137,18 @@ final class Hosts {
   }
 
   void standBy(String node, int seconds) {
-    whenStoreIsUp(
-        () -> {
-          time.after(
-              seconds,
-              () ->
-                  whenStoreIsUp(
-                      () -> {
-                        time.event(">> " + node + " ends its standby");
-                        faults.standby.remove(node);
-                        cluster.admin().endStandby(node).apply();
-                      }));
-          faults.standby.add(node);
-          cluster.admin().standby(node).apply();
-        });
+    whenStoreIsUp(() -> {
+      time.after(
+          seconds,
+          () ->
+              whenStoreIsUp(() -> {
+                time.event(">> " + node + " ends its standby");
+                faults.standby.remove(node);
+                cluster.admin().endStandby(node).apply();
+              }));
+      faults.standby.add(node);
+      cluster.admin().standby(node).apply();
+    });
   }
 
   private void whenStoreIsUp(Runnable command) {
