@@ -42,7 +42,7 @@ public final class PostgresRoles {
         when (to_jsonb(m) ->> 'inherit_option')::boolean and pg_has_role(d.oid, g.oid, 'usage') then true
         else (to_jsonb(m) ->> 'set_option')::boolean and exists (
           select from pg_roles s where pg_has_role(d.oid, s.oid, 'set') and pg_has_role(s.oid, g.oid, 'usage')) end
-      and l.rolname::text =\s\
+      and l.rolname::text = \
       """
           .replace("STATE", Schema.STATE);
 

@@ -17,6 +17,7 @@ import io.pacekeeper.core.fencing.FencingCall;
 import io.pacekeeper.core.promise.PeerMessage;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -121,7 +122,7 @@ class EveryInputTest {
 
   /** The second time, the node is leaving already and has heard everything before. */
   private void takesEveryInputTwice() {
-    List<Input> twice = Stream.concat(SAMPLES.stream(), SAMPLES.stream()).toList();
+    List<Input> twice = Collections.nCopies(2, SAMPLES).stream().flatMap(List::stream).toList();
     assertThatNoException().isThrownBy(() -> controller.step(twice, cluster.now()));
   }
 
