@@ -1,5 +1,6 @@
 package io.pacekeeper.core.status;
 
+import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
@@ -34,7 +35,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,10 +66,10 @@ public final class ClusterView {
     this.cib = cib;
     this.now = now;
     this.documents = documents;
-    this.shown = Suppliers.memoize(shown::get)::get;
-    Supplier<Transition> transition = Suppliers.memoize(() -> Scheduler.schedule(cib, now))::get;
-    this.forecast = Suppliers.memoize(() -> Forecast.of(transition.get()))::get;
-    this.atRest = Suppliers.memoize(() -> PlayedDecision.atRest(transition.get(), cib, now))::get;
+    this.shown = Suppliers.memoize(shown);
+    Supplier<Transition> transition = Suppliers.memoize(() -> Scheduler.schedule(cib, now));
+    this.forecast = Suppliers.memoize(() -> Forecast.of(transition.get()));
+    this.atRest = Suppliers.memoize(() -> PlayedDecision.atRest(transition.get(), cib, now));
   }
 
   /** Creates the view of a cluster in ZooKeeper. See {@link #of(String, Collection, Instant)}. */

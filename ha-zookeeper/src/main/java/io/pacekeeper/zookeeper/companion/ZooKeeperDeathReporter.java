@@ -1,6 +1,7 @@
 package io.pacekeeper.zookeeper.companion;
 
 import com.google.common.annotations.VisibleForTesting;
+import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
@@ -36,7 +37,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -150,8 +150,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     Backoff delays = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(30));
     Supplier<String> cause =
         Suppliers.memoizeWithExpiration(
-                () -> ConnectionTrial.explain(options), CHECK_EVERY_NANOS, TimeUnit.NANOSECONDS)
-            ::get;
+            () -> ConnectionTrial.explain(options), CHECK_EVERY_NANOS, TimeUnit.NANOSECONDS);
     boolean expected = true;
     while (!closed) {
       try {

@@ -1,6 +1,7 @@
 package io.pacekeeper.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.hash.Hashing;
 import io.pacekeeper.api.ClusterStatus;
@@ -23,7 +24,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,7 +36,7 @@ final class PageChange {
   final ClusterView before;
   private final List<ShownClaim> claims;
   private final Verb verb;
-  private final Supplier<Preview> preview = Suppliers.memoize(this::newPreview)::get;
+  private final Supplier<Preview> preview = Suppliers.memoize(this::newPreview);
 
   /**
    * An existing request for a standby, disable or pause (a "claim"), as the page shows it. Times

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.scheduler.engine;
 
+import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Maps;
 import io.pacekeeper.api.ResourceDefinition;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +27,7 @@ final class BannedFollowers {
   private final ReportedResources reported;
 
   /** The resources that each primary needs on its node. Computed on first use. */
-  private final Supplier<Map<String, Set<String>>> needs = Suppliers.memoize(this::findNeeds)::get;
+  private final Supplier<Map<String, Set<String>>> needs = Suppliers.memoize(this::findNeeds);
 
   BannedFollowers(DecisionIndex decisionIndex, ReportedResources reported) {
     this.decisionIndex = decisionIndex;
