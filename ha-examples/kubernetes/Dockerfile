@@ -1,5 +1,5 @@
 # Build it in a folder with your application in one jar, and with pk-guard from the source tree of Pacekeeper.
-FROM eclipse-temurin:21-jre
+FROM eclipse-temurin:25-jre
 COPY --chmod=755 pk-guard /usr/local/bin/
 COPY application.jar /
 # Unlike sh, bash hands on variables such as spring.profiles.active.

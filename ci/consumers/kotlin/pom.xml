@@ -16,6 +16,10 @@
   <artifactId>kotlin</artifactId>
   <version>1</version>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.pacekeeper</groupId>

@@ -203,7 +203,7 @@ class PkScriptTest {
     program(
         folder.resolve("jdk/bin/java"),
         "echo 'Picked up JAVA_TOOL_OPTIONS: -Dzookeeper.a=\"1\"' >&2",
-        "echo 'openjdk version \"21.0.1\" 2023-10-17' >&2");
+        "echo 'openjdk version \"25.0.1\" 2025-10-21' >&2");
 
     assertThat(pk("status").status()).isZero();
   }

@@ -79,7 +79,7 @@ record Sources(SortedMap<String, byte[]> files) {
     List<String> options =
         List.of(
             "--release",
-            "17",
+            "25",
             "-proc:none",
             "-parameters",
             "-XDstringConcat=inline",
