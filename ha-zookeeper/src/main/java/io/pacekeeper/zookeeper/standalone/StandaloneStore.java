@@ -169,7 +169,7 @@ public final class StandaloneStore {
     }
     return new HaException(
         cause instanceof LinkageError
-            ? "a standalone node needs ZooKeeper 3.9, io.dropwizard.metrics:metrics-core and org.xerial.snappy:snappy-java: do not exclude them"
+            ? "a standalone node needs ZooKeeper 3.9 or newer, io.dropwizard.metrics:metrics-core and org.xerial.snappy:snappy-java: do not exclude them"
             : "the standalone folder %s cannot be used (%s): choose a writable folder on a local disk, or delete a damaged one to start afresh"
                 .formatted(path, cause),
         cause);
