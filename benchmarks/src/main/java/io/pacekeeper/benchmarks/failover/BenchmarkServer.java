@@ -14,9 +14,11 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.zookeeper.ZooDefs.OpCode;
+import org.apache.zookeeper.metrics.impl.DefaultMetricsProvider;
 import org.apache.zookeeper.server.DataTree.ProcessTxnResult;
 import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ServerMetrics;
 import org.apache.zookeeper.server.SessionTracker.Session;
 import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
@@ -43,6 +45,8 @@ final class BenchmarkServer {
   /** Takes the folder for its data. */
   public static void main(String[] args) throws Exception {
     System.setProperty("zookeeper.4lw.commands.whitelist", "*");
+    // Without a provider, mntr would not count the znodes and watches.
+    ServerMetrics.metricsProviderInitialized(new DefaultMetricsProvider());
     File folder = new File(args[0]);
     NotingServer server = new NotingServer(new FileTxnSnapLog(folder, folder));
     ServerCnxnFactory connections =
