@@ -90,34 +90,55 @@ record JavaRows(Workload workload, ApplicationContext context, HaNode node) {
         });
   }
 
-  /** A client asks the same for each of its listeners after a change. */
+  /** A client asks for all resources when it serves its listeners after a change. */
   private void locations(Rows rows) {
+    String service = workload.plain.get(0);
+    rows.reads(
+        "Java: a new client locates a service",
+        () -> {
+          try (Client client = connect()) {
+            client.expectActive(service);
+          }
+        });
+    try (Client client = connect()) {
+      // The first lookup waits for the store, which would use up the time for the repetitions.
+      client.expectActive(service);
+      rows.reads(
+          "Java: a client locates each resource and group",
+          () ->
+              Stream.concat(workload.resources.stream().map(Resource::id), workload.groups.stream())
+                  .forEach(client::expectActive));
+    }
+  }
+
+  private Client connect() {
     Environment settings = context.getEnvironment();
     String url = settings.getProperty("pacekeeper.store");
     String user = settings.getRequiredProperty("pacekeeper.user");
     char[] password = Site.PASSWORD.toCharArray();
-    if (url == null) {
-      try (ZooKeeperCluster client =
-          ZooKeeperCluster.builder(settings.getRequiredProperty("pacekeeper.servers"))
-              .cluster(Site.CLUSTER)
-              .credentials(user, password)
-              .connect()) {
-        locations(rows, client::locate);
-      }
-    } else {
-      try (PostgresCluster client = PostgresCluster.connect(url, Site.CLUSTER, user, password)) {
-        locations(rows, client::locate);
-      }
+    if (url != null) {
+      PostgresCluster cluster = PostgresCluster.connect(url, Site.CLUSTER, user, password);
+      return new Client(cluster::locate, cluster::close);
     }
+    ZooKeeperCluster cluster =
+        ZooKeeperCluster.builder(settings.getRequiredProperty("pacekeeper.servers"))
+            .cluster(Site.CLUSTER)
+            .credentials(user, password)
+            .connect();
+    return new Client(cluster::locate, cluster::close);
   }
 
-  private void locations(Rows rows, Function<String, ServiceLocation> locate) {
-    rows.reads(
-        "Java: a client locates each resource and group",
-        () ->
-            Stream.concat(workload.resources.stream().map(Resource::id), workload.groups.stream())
-                .forEach(
-                    id -> Preconditions.checkState(locate.apply(id).active().isPresent(), id)));
+  /** A client of either store. */
+  private record Client(Function<String, ServiceLocation> locate, Runnable disconnect)
+      implements AutoCloseable {
+    void expectActive(String id) {
+      Preconditions.checkState(locate.apply(id).active().isPresent(), "%s is not active", id);
+    }
+
+    @Override
+    public void close() {
+      disconnect.run();
+    }
   }
 
   private void changes(Rows rows, ClusterAdmin admin) {
