@@ -9,9 +9,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** A JVM of the demonstration: one node. */
 final class NodeProcess {
+  /** The class archive of pk fits the nodes too, if they have the same native access. */
+  private static final Pattern ARCHIVE_OPTION =
+      Pattern.compile(
+          "-XX:SharedArchiveFile=.*|-XX:\\+VerifySharedSpaces|--enable-native-access=.*");
+
   private final String node;
   private final Path log;
   private final Process process;
@@ -30,9 +36,8 @@ final class NodeProcess {
   static NodeProcess start(String node, Path folder, List<String> arguments) throws IOException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    // The class archive of pk fits the nodes, too.
     ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .filter(option -> option.matches("-XX:(SharedArchiveFile=.*|\\+VerifySharedSpaces)"))
+        .filter(ARCHIVE_OPTION.asMatchPredicate())
         .forEach(command::add);
     command.addAll(
         List.of(

@@ -32,6 +32,9 @@ class DemoTest {
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration AT_ONCE = Duration.ofSeconds(8);
 
+  /** The script runs pk and writes its class archive with this option. */
+  private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
+
   private static final Pattern RESULT =
       Pattern.compile(
           "^RESULT (\\w+) resource=(\\w+) from=(node[1-4]) to=(node[1-4]) gap_ms=(\\d+)$",
@@ -55,6 +58,9 @@ class DemoTest {
   void itShowsEachStepAndLeavesNothingBehind() throws Exception {
     start();
     awaitNodes();
+    assertThat(nodes)
+        .as("Java logs an error in a node whose options differ from those of the archive")
+        .allMatch(node -> node.info().commandLine().orElseThrow().contains(NATIVE_ACCESS));
 
     assertThat(demo.waitFor(LIMIT.toSeconds(), SECONDS)).as("ended by itself").isTrue();
 
@@ -147,6 +153,7 @@ class DemoTest {
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
+                NATIVE_ACCESS,
                 "-Djava.io.tmpdir=" + folder.resolve("tmp"),
                 "-cp",
                 System.getProperty("java.class.path"),
