@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,6 +81,25 @@ class ArchiveTest {
     } finally {
       server.destroy();
       assertThat(server.waitFor(30, SECONDS)).isTrue();
+    }
+  }
+
+  @Test
+  void aMistakeInTheSettingsOfTlsGetsOneSentence() throws Exception {
+    try (ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      Execution status =
+          run(
+              "env",
+              "PACEKEEPER_JAVA_OPTS=-Xmx128m -Dzookeeper.client.secure=true"
+                  + " -Dzookeeper.ssl.trustStore.location=missing.p12",
+              home.resolve("bin/pk").toString(),
+              "status",
+              "--timeout=2s",
+              "--zookeeper=localhost:" + server.getLocalPort());
+
+      // Neither Java nor Netty may add a warning.
+      assertThat(status.output()).startsWith("pk: ").hasLineCount(1);
+      assertThat(status.status()).isEqualTo(1);
     }
   }
 

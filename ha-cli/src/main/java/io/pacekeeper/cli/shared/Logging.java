@@ -1,5 +1,7 @@
 package io.pacekeeper.cli.shared;
 
+import io.netty.util.internal.logging.InternalLoggerFactory;
+import io.netty.util.internal.logging.Slf4JLoggerFactory;
 import java.nio.file.Path;
 
 /**
@@ -25,6 +27,8 @@ public final class Logging {
       // Starting Logback would slow every command down.
       System.getProperties().putIfAbsent("slf4j.internal.verbosity", "WARN");
       System.getProperties().putIfAbsent(PROVIDER, NO_LOG);
+      // Netty would see that SLF4J is silent, and print through java.util.logging instead.
+      InternalLoggerFactory.setDefaultFactory(Slf4JLoggerFactory.INSTANCE);
     }
   }
 
