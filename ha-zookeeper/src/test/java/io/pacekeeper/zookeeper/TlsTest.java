@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server that takes TLS with a client's certificate and nothing else. */
 @Tag("slow")
@@ -46,11 +48,7 @@ class TlsTest {
   @Test
   void aClusterIsReachedByTlsWithTheClientsOwnSettings() {
     ZooKeeperOptions options =
-        ZooKeeperOptions.of(server.connectString(), "shop")
-            .withCredentials(Credentials.of("ann", "secret".toCharArray()));
-    for (var property : server.clientProperties().entrySet()) {
-      options = options.withProperty(property.getKey(), property.getValue());
-    }
+        secure().withCredentials(Credentials.of("ann", "secret".toCharArray()));
     try (LayerUser user = new LayerUser(options)) {
       user.connect();
       user.committed(new Create(DocumentKey.node("node1"), NodeDocument.EMPTY));
@@ -97,6 +95,33 @@ class TlsTest {
               assertThat(ConnectionTrial.explain(options))
                   .contains("refuses this client's certificate"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "keyStore.location, missing.p12, missing.p12",
+    "keyStore.password, mistyped, password was incorrect",
+    "trustStore.location, missing.p12, missing.p12",
+    "trustStore.password, mistyped, password was incorrect"
+  })
+  void aKeyStoreThatCannotBeReadIsNamedWithTheCause(String setting, String value, String cause) {
+    ZooKeeperOptions options = secure().withProperty("zookeeper.ssl." + setting, value);
+    String store = "zookeeper.ssl." + setting.substring(0, setting.indexOf('.'));
+
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(ConnectionTrial.explain(options))
+                .contains(cause, "check " + store + ".location")
+                .doesNotContain("mistyped"));
+  }
+
+  private static ZooKeeperOptions secure() {
+    ZooKeeperOptions options = ZooKeeperOptions.of(server.connectString(), "shop");
+    for (var property : server.clientProperties().entrySet()) {
+      options = options.withProperty(property.getKey(), property.getValue());
+    }
+    return options;
   }
 
   private static ZooKeeperClusterClient.Builder client() {

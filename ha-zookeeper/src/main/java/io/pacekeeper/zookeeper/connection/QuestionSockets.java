@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Objects;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ClientX509Util;
 import org.apache.zookeeper.common.X509Exception;
+import org.apache.zookeeper.common.X509Exception.KeyManagerException;
+import org.apache.zookeeper.common.X509Exception.SSLContextException;
+import org.apache.zookeeper.common.X509Exception.TrustManagerException;
 import org.apache.zookeeper.common.X509Util;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +45,23 @@ final class QuestionSockets {
       try (X509Util certificates = new ClientX509Util()) {
         factory = certificates.createSSLContext(config).getSocketFactory();
         readNanos = System.nanoTime();
+      } catch (SSLContextException e) {
+        throw switch (e.getCause()) {
+          case KeyManagerException cause -> unusable("key", cause);
+          case TrustManagerException cause -> unusable("trust", cause);
+          case null, default -> e;
+        };
       }
     }
     return factory;
+  }
+
+  /** ZooKeeper's own message, "Failed to create KeyManager", names neither cause nor setting. */
+  private static X509Exception unusable(String kind, X509Exception e) {
+    Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+    return new X509Exception(
+        "the %s store cannot be used (%s): check zookeeper.ssl.%sStore.location and its password"
+            .formatted(kind, cause.getMessage(), kind),
+        e);
   }
 }
