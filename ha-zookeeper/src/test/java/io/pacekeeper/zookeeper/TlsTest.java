@@ -4,23 +4,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.HaNode;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction.Create;
+import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.connection.ConnectionTrial;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
 import io.pacekeeper.zookeeper.fixture.TlsServer;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +124,54 @@ class TlsTest {
             assertThat(ConnectionTrial.explain(options))
                 .contains(cause, "check " + store + ".location")
                 .doesNotContain("mistyped"));
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
+  void withTheOptionsOfTheManualJavaWarnsNeitherInTheNodeNorInItsCompanion() throws Exception {
+    List<String> options =
+        new ArrayList<>(
+            List.of(
+                "-Xmx128m",
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dio.netty.noUnsafe=true"));
+    server.clientProperties().forEach((name, value) -> options.add("-D" + name + "=" + value));
+    List<String> command =
+        ChildJvm.command(
+            options, GuardedNode.class.getName(), server.connectString(), directory.toString());
+
+    ChildJvm.Ended ended = ChildJvm.run(directory.resolve("node.out"), new ProcessBuilder(command));
+
+    assertThat(ended.status()).as(ended.output()).isZero();
+    assertThat(ended.output()).doesNotContain("WARNING:");
+  }
+
+  /** A node that ends once its companion has connected. */
+  static final class GuardedNode {
+    static void main(String[] args) throws IOException {
+      Path logs = Files.createTempDirectory(Path.of(args[1]), "companion");
+      try (HaNode _ =
+          ZooKeeperNode.builder(args[0])
+              .cluster("guarded")
+              .node("node1")
+              .companion(Companion.REQUIRED)
+              .companionLog(logs)
+              .join()) {
+        await().atMost(TIMEOUT).until(() -> hasConnected(logs));
+      }
+    }
+
+    private static boolean hasConnected(Path logs) throws IOException {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(logs)) {
+        for (Path file : files) {
+          if (Files.readString(file).contains("ready to write to")) {
+            return true;
+          }
+        }
+        return false;
+      }
+    }
   }
 
   private static ZooKeeperOptions secure() {

@@ -26,6 +26,10 @@ final class CompanionCommand {
           "-XX:-UsePerfData",
           "-XX:+ExitOnOutOfMemoryError",
           LaunchMechanism.OPTION,
+          // With TLS, Java would warn about Netty in the application's output. Unlike
+          // --enable-native-access, these options keep Java's own class archive fully usable.
+          "-Dio.netty.noUnsafe=true",
+          "-Dio.netty.transport.noNative=true",
           "-Dslf4j.internal.verbosity=ERROR",
           // Turn SLF4J off. If the companion shares a jar with the application, the application's
           // logging backend would open the application's log files.
