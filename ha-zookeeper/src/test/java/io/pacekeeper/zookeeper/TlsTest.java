@@ -135,7 +135,7 @@ class TlsTest {
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
-                "-Dio.netty.noUnsafe=true"));
+                "--sun-misc-unsafe-memory-access=allow"));
     server.clientProperties().forEach((name, value) -> options.add("-D" + name + "=" + value));
     List<String> command =
         ChildJvm.command(
