@@ -1,6 +1,7 @@
 package io.pacekeeper.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
@@ -14,6 +15,7 @@ import io.pacekeeper.core.document.Transaction.Create;
 import io.pacekeeper.programs.ChildJvm;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.store.Credentials;
+import io.pacekeeper.zookeeper.companion.CompanionSettings;
 import io.pacekeeper.zookeeper.connection.ConnectionTrial;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
@@ -104,6 +106,21 @@ class TlsTest {
           .untilAsserted(() ->
               assertThat(ConnectionTrial.explain(options))
                   .contains("refuses this client's certificate"));
+    }
+  }
+
+  @Test
+  void theCompanionOfANodeWithOpenSslConnectsWithoutTheNativeLibrary() {
+    ZooKeeperOptions node = secure().withCredentials(Credentials.of("ann", "secret".toCharArray()));
+    try (LayerUser creator = new LayerUser(node)) {
+      creator.connect();
+    }
+    CompanionSettings settings =
+        new CompanionSettings("node1", node.withProperty("zookeeper.ssl.sslProvider", "OPENSSL"));
+
+    // Like a companion, this JVM lacks the library.
+    try (LayerUser companion = new LayerUser(CompanionSettings.of(settings.toMap()).options())) {
+      assertThatCode(companion::connect).doesNotThrowAnyException();
     }
   }
 

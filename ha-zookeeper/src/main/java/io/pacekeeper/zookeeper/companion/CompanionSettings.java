@@ -45,6 +45,8 @@ public record CompanionSettings(String node, ZooKeeperOptions options) {
     }
     options.properties().forEach((name, value) -> map.put(PROPERTY + name, value));
     SystemProperties.addTo(map, List.of("zookeeper.", "jute."));
+    // The companion lacks the native library of OpenSSL, so it keeps the JDK's TLS.
+    map.keySet().removeIf(name -> name.endsWith(".zookeeper.ssl.sslProvider"));
     return map;
   }
 
