@@ -3,6 +3,7 @@ package io.pacekeeper.core.admin;
 import io.pacekeeper.api.internal.JobRecord;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Rebalancing;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.Forecast;
@@ -97,14 +98,31 @@ public record Rebalance(int maxMoves) implements Verb {
     }
 
     private Verb rest(int made) {
-      return moves.size() > 1
-          ? new Remaining(moves.subList(1, moves.size()), made)
-          : Verb.saying(made == 1 ? "1 move is done" : made + " moves are done");
+      return of(moves.subList(1, moves.size()), made);
+    }
+
+    private static Verb of(List<Rebalancing.Move> moves, int done) {
+      return moves.isEmpty()
+          ? Verb.saying(done == 1 ? "1 move is done" : done + " moves are done")
+          : new Remaining(moves, done);
+    }
+
+    /** The cluster chooses other nodes than these moves, which would move its shards again. */
+    private Plan leaveToCluster(String id) {
+      List<Rebalancing.Move> others =
+          moves.stream().filter(move -> !InstanceName.isOf(move.resource(), id)).toList();
+      return Plan.saying("the cluster now spreads the shards of " + id + " by itself")
+          .then(of(others, done));
     }
 
     @Override
     public Plan plan(ClusterView view, Requester caller) {
       Rebalancing.Move move = moves.get(0);
+      String resource = InstanceName.resource(move.resource());
+      if (InstanceName.isNumbered(move.resource())
+          && view.cib().shards().delayedUntil(resource, view.now()) == null) {
+        return leaveToCluster(resource);
+      }
       Optional<String> busy = move.jobs().stream().filter(inRun(view)::contains).findFirst();
       if (busy.isPresent()) {
         return Plan.saying(

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What places shards, besides their definitions.
@@ -78,6 +79,12 @@ public record ShardPlacement(
     List<ResourceLocation> all = new ArrayList<>(locations);
     more.stream().filter(one -> InstanceName.isNumbered(one.resource())).forEach(all::add);
     return new ShardPlacement(stopped, all, balancedFrom);
+  }
+
+  /** Returns until when the shards of a resource wait for a deployment, or null if they do not. */
+  public @Nullable Instant delayedUntil(String resource, Instant now) {
+    Instant from = balancedFrom.get(resource);
+    return from != null && now.isBefore(from) ? from : null;
   }
 
   /** Returns a copy that waits for no deployment. */

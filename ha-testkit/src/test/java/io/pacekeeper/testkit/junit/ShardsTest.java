@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -33,6 +34,7 @@ class ShardsTest {
   private final List<Integer> starts = new CopyOnWriteArrayList<>();
   private final Map<Integer, Activation> active = new ConcurrentHashMap<>();
   private final Set<Integer> broken = ConcurrentHashMap.newKeySet();
+  private Duration stopTime = Duration.ZERO;
   private TestCluster cluster;
 
   @BeforeEach
@@ -108,6 +110,23 @@ class ShardsTest {
     assertThat(shares()).containsExactly(6, 6, 6, 6);
     cluster.advance(PAST_THE_DELAY);
     assertThat(starts).hasSize(6);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {500, 1500, 2500, 4500, 8500})
+  void aRebalanceThatOutlastsTheDelayMovesNoShardTwice(int millisLeft) {
+    stopTime = Duration.ofSeconds(1);
+    start();
+    cluster.addNode(this::release);
+    cluster.addNode(this::release);
+    cluster.addNode(this::release);
+    cluster.advance(Duration.ofSeconds(30).minusMillis(millisLeft));
+
+    cluster.admin().rebalance(100).apply();
+    cluster.advance(PAST_THE_DELAY);
+
+    assertThat(shares()).containsExactly(4, 4, 4, 4, 4, 4);
+    assertThat(starts).hasSize(12).doesNotHaveDuplicates();
   }
 
   @Test
@@ -279,7 +298,12 @@ class ShardsTest {
                 throw new IllegalStateException("its table is missing");
               }
               active.put(shard, activation);
-              return () -> active.remove(shard, activation);
+              return () -> {
+                if (stopTime.isPositive()) {
+                  activation.timer().await(new CompletableFuture<>(), stopTime);
+                }
+                active.remove(shard, activation);
+              };
             })
         .shards(SHARDS);
   }

@@ -115,8 +115,8 @@ public record EngineShards(DecisionIndex decisionIndex, ReportedResources report
     if (failed != null) {
       return failed + " runs again";
     }
-    Instant from = decisionIndex.shards.balancedFrom().get(decisionIndex.resources.get(r).id());
-    if (from != null && now.isBefore(from)) {
+    Instant from = decisionIndex.shards.delayedUntil(decisionIndex.resources.get(r).id(), now);
+    if (from != null) {
       return from.truncatedTo(ChronoUnit.SECONDS) + ", because a deployment may be under way";
     }
     return decisionIndex.lackOfMembers == null ? null : "min-members nodes are online";
