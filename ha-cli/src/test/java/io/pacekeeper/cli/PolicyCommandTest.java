@@ -74,10 +74,12 @@ class PolicyCommandTest {
     try (ShopCluster shop = new ShopCluster(folder)) {
       shop.done("resource", "move", "billing", "node1");
       shop.done("resource", "move", "search", "node1");
-      assertThat(shop.done("rebalance", "--dry-run", "--max-moves", "1").strip())
-          .isEqualTo("move billing from node1 to node2: node2 has fewer resources");
+      assertThat(shop.done("rebalance", "--dry-run", "--max-moves", "1").lines())
+          .containsExactly(
+              "move billing from node1 to node2: node2 has fewer resources",
+              "--max-moves is 1, so further moves may remain: raise it, or rebalance again");
       assertThat(shop.refused("rebalance")).endsWith("use --yes");
-      assertThat(shop.done("rebalance", "--yes")).contains("2 moves are done");
+      assertThat(shop.done("rebalance", "--yes")).endsWith("2 moves are done\n");
       assertThat(shop.active.values()).containsExactlyInAnyOrder("node1", "node2", "node3");
       assertThat(shop.done("constraint")).doesNotContain("cli-");
       assertThat(shop.done("rebalance")).contains("nothing changed");

@@ -58,15 +58,25 @@ public final class RebalanceCommand implements Callable<Integer> {
     try (ClusterClient client = pk.connect()) {
       List<Move> moves = new Rebalance(most).moves(client.store().viewWithCheckpoints());
       Rebalance.describe(moves).forEach(out::println);
-      out.flush();
+      noteLimit(moves, out);
       if (!moves.isEmpty()) {
         if (dryRun) {
           return ExitStatus.DONE;
         }
         confirm();
       }
-      return runner.run(client, Rebalance.making(moves));
+      int status = runner.run(client, Rebalance.making(moves));
+      noteLimit(moves, out); // The progress has pushed the first note off the screen.
+      return status;
     }
+  }
+
+  private void noteLimit(List<Move> moves, PrintWriter out) {
+    if (moves.size() == most) {
+      out.println(
+          "--max-moves is " + most + ", so further moves may remain: raise it, or rebalance again");
+    }
+    out.flush();
   }
 
   private void confirm() {
