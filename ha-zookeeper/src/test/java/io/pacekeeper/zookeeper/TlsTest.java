@@ -144,6 +144,18 @@ class TlsTest {
   }
 
   @Test
+  void soIsAMissingFileOfAPassword() {
+    ZooKeeperOptions options =
+        secure().withProperty("zookeeper.ssl.keyStore.passwordPath", "missing.secret");
+
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(() ->
+            assertThat(ConnectionTrial.explain(options))
+                .contains("NoSuchFileException: missing.secret", "check zookeeper.ssl.*"));
+  }
+
+  @Test
   @EnabledOnOs(value = OS.LINUX, disabledReason = "companions need Linux")
   void withTheOptionsOfTheManualJavaWarnsNeitherInTheNodeNorInItsCompanion() throws Exception {
     List<String> options =

@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper.connection;
 
+import com.google.common.base.Throwables;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -51,6 +52,12 @@ final class QuestionSockets {
           case TrustManagerException cause -> unusable("trust", cause);
           case null, default -> e;
         };
+      } catch (RuntimeException e) {
+        // For example, the file of a password is missing.
+        throw new X509Exception(
+            "the settings of TLS cannot be used (%s): check zookeeper.ssl.*"
+                .formatted(Throwables.getRootCause(e)),
+            e);
       }
     }
     return factory;
