@@ -39,7 +39,7 @@
       maven-release-plugin would rewrite every pom twice, and need a repository to push to. With git describe, a copy without git
       would have no version, and the manual could not name it. Tools that read only poms would not find one in .mvn/maven.config.
     -->
-    <revision>0.11.0-SNAPSHOT</revision>
+    <revision>0.12.0-SNAPSHOT</revision>
     <flatten.management>expand</flatten.management>
     <flatten.address>remove</flatten.address>
     <flatten.developers>remove</flatten.developers>

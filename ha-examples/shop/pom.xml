@@ -16,7 +16,7 @@
 
   <properties>
     <java.version>25</java.version>
-    <pacekeeper.version>0.11.0-SNAPSHOT</pacekeeper.version>
+    <pacekeeper.version>0.12.0-SNAPSHOT</pacekeeper.version>
   </properties>
 
   <dependencyManagement>
