@@ -244,6 +244,11 @@ public final class CompanionProgram {
     }
 
     @Override
+    public void announceEnd(String reason) {
+      notice.ended(reason);
+    }
+
+    @Override
     public void ended() {
       notice.release();
     }

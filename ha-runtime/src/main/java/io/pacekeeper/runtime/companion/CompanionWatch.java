@@ -42,6 +42,9 @@ public final class CompanionWatch {
   private static final String PAUSED =
       "it was paused or hung, for example at a breakpoint or for lack of memory, until its lease was about to expire";
 
+  private static final String PROBABLY_PAUSED = "probably " + PAUSED;
+
+  private static final String ENDED = "the JVM has ended: ";
   private static final String KILLED = "its companion has killed the JVM: ";
   private static final String HALTED = "the JVM has halted itself: ";
 
@@ -291,6 +294,12 @@ public final class CompanionWatch {
       if (!haltPrinted) {
         log.announceHalt(haltReason());
       }
+    } else if (isPastDeadline(time.nanos())) {
+      // The kernel's timer leaves no word. But the JVM may also have crashed while this companion
+      // was paused.
+      String guess = withThrottling(PROBABLY_PAUSED);
+      reporter.explain(ENDED.concat(guess));
+      log.announceEnd(guess);
     }
     log.ended();
   }

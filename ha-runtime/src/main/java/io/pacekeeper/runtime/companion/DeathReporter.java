@@ -44,6 +44,12 @@ public interface DeathReporter extends AutoCloseable {
     default void announceHalt(String reason) {}
 
     /**
+     * Writes to the JVM's standard error why the JVM has probably ended, if neither the JVM nor the
+     * companion has ended it. Must not block.
+     */
+    default void announceEnd(String reason) {}
+
+    /**
      * Signals that the JVM has ended without being killed by the companion. The companion will
      * write nothing more to the standard error that it shares with the JVM, and can close that
      * stream. Must not block.

@@ -21,6 +21,7 @@ final class KillNotice implements AutoCloseable {
   private final String killing;
   private final String killed;
   private final String halted;
+  private final String ended;
   private final OutputStream stream;
   private final Thread writer = new Thread(this::run, "companion-notice");
 
@@ -34,6 +35,7 @@ final class KillNotice implements AutoCloseable {
     this.killing = "Pacekeeper's companion is killing this JVM, process " + pid + ": ";
     this.killed = "Pacekeeper's companion has killed this JVM, process " + pid + ": ";
     this.halted = "Pacekeeper has halted this JVM, process " + pid + ": ";
+    this.ended = "Pacekeeper's companion has found this JVM gone, process " + pid + ": ";
     this.stream = stream;
     writer.setDaemon(true);
     writer.start();
@@ -53,6 +55,12 @@ final class KillNotice implements AutoCloseable {
   /** Queues the final notice that the JVM has halted itself. Never blocks. */
   void halted(String why) {
     write(halted, why);
+    release();
+  }
+
+  /** Queues the final notice that the JVM has ended without a word. Never blocks. */
+  void ended(String why) {
+    write(ended, why);
     release();
   }
 

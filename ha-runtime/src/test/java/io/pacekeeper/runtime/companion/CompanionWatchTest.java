@@ -95,6 +95,11 @@ class CompanionWatchTest {
           }
 
           @Override
+          public void announceEnd(String reason) {
+            announced.add(reason);
+          }
+
+          @Override
           public void announceHalt(String reason) {
             announced.add(reason);
           }
@@ -200,6 +205,37 @@ class CompanionWatchTest {
     goneAt = nanos;
 
     watch(armed(1, 100), "tick 200");
+
+    assertThat(reasons).singleElement().asString().doesNotContain("killed");
+  }
+
+  @Test
+  void aJvmThatIsGoneAfterItsDeadlineWithoutAWordWasProbablyPaused() throws Exception {
+    goneAt = nanos;
+
+    watch(armed(1, nanos));
+
+    assertThat(reasons)
+        .singleElement()
+        .asString()
+        .startsWith("the JVM has ended: probably it was paused or hung");
+    assertThat(announced).singleElement().asString().startsWith("probably it was paused or hung");
+  }
+
+  @Test
+  void aJvmThatIsGoneBeforeItsDeadlineIsNotCalledPaused() throws Exception {
+    goneAt = nanos;
+
+    watch(armed(1, nanos + 1));
+
+    assertThat(reasons).isEmpty();
+  }
+
+  @Test
+  void aJvmWithoutADeadlineIsNotCalledPaused() throws Exception {
+    goneAt = nanos;
+
+    watch(idle(1, nanos));
 
     assertThat(reasons).isEmpty();
   }
