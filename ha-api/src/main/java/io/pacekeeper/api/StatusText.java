@@ -4,6 +4,7 @@ import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.Change;
 import io.pacekeeper.api.ClusterStatus.Claim;
 import io.pacekeeper.api.ClusterStatus.Color;
+import io.pacekeeper.api.ClusterStatus.Coverage;
 import io.pacekeeper.api.ClusterStatus.Dc;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
 import io.pacekeeper.api.ClusterStatus.FencingEvent;
@@ -15,6 +16,7 @@ import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.internal.FailureBan;
 import io.pacekeeper.api.internal.StoredText;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -211,7 +213,33 @@ final class StatusText {
     if (NodeDetails.COMPANION_STARTING.equals(details.unguarded())) {
       return ", companion starting";
     }
-    return guarded ? ", guarded" : ", NOT guarded (" + details.unguarded() + ")";
+    Coverage coverage = details.coverage();
+    // Without a companion, a failover may only be slower. That needs no capitals.
+    boolean harmless =
+        coverage != null
+            && Boolean.TRUE.equals(coverage.pauseCovered())
+            && coverage.crashFailoverMillis() != null;
+    String not = harmless ? ", not guarded (" : ", NOT guarded (";
+    return (guarded ? ", guarded" : not + details.unguarded() + ")")
+        + (coverage == null ? "" : pause(coverage) + crash(coverage));
+  }
+
+  private static String pause(Coverage coverage) {
+    Boolean covered = coverage.pauseCovered();
+    if (covered == null) {
+      return "";
+    }
+    return covered ? ", pause covered" : ", pause NOT covered (" + coverage.uncovered() + ")";
+  }
+
+  private static String crash(Coverage coverage) {
+    Long millis = coverage.crashFailoverMillis();
+    if (millis == null) {
+      return ", crash fails over when confirmed";
+    }
+    return millis == 0
+        ? ", crash fails over at once"
+        : ", crash fails over within " + Durations.format(Duration.ofMillis(millis));
   }
 
   private static String witnesses(NodeDetails details) {

@@ -8,7 +8,6 @@ import static io.pacekeeper.cli.verify.Finding.unchecked;
 import static io.pacekeeper.core.controller.LeaseOptions.STOPS_AT_ONCE;
 
 import io.pacekeeper.api.ClonePolicy;
-import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.PromotionPolicy;
 import io.pacekeeper.api.Requires;
@@ -45,7 +44,7 @@ final class ClusterChecks {
               "supervisor",
               "pk cannot see what starts the JVMs",
               "have each JVM restarted, and wait longer than close() may take after SIGTERM: 240s"
-                  + " is enough by default. In a container, start the JVM with pk-guard, under bash if the image has it"),
+                  + " is enough by default"),
           manual(
               "jvm",
               "pk cannot see the pauses and files of a JVM",
@@ -104,7 +103,7 @@ final class ClusterChecks {
   List<Finding> findings(List<Finding> credentials) {
     List<Finding> findings = new ArrayList<>(credentials);
     findings.addAll(absentNodes());
-    members.forEach(member -> findings.add(companion(member).about(member.name())));
+    members.forEach(member -> findings.addAll(CoverageChecks.of(view, member)));
     findings.addAll(PeerChecks.of(members));
     if (fencing == null) {
       // The view then has no resources, which must not pass for resources without a fault.
@@ -175,22 +174,6 @@ final class ClusterChecks {
                     "correct the name, or start that node")
                 .about(named.getKey()))
         .toList();
-  }
-
-  private static Finding companion(Member member) {
-    String unguarded = member.document().unguarded();
-    if (unguarded == null) {
-      return unchecked(
-          "companions", "the node does not say whether it has one", "upgrade the node");
-    } else if (unguarded.equals(NodeDetails.COMPANION_STARTING)) {
-      return unchecked("companions", unguarded, "run pk verify again in a few seconds");
-    }
-    return unguarded.isEmpty()
-        ? ok("companions", "guarded")
-        : problem(
-            "companions",
-            "a crash is noticed only when the lease ends, because " + unguarded,
-            "run the node on Linux, without Companion.OFF, and in a container with pk-guard, under bash if the image has it; its log says why a companion fails");
   }
 
   private Finding stopTimeout(ResourceDefinition resource) {

@@ -81,7 +81,10 @@ class JsonOutputTest {
             "capacity":{"memory":{"total":4096,
             "taken":512}},
             "witnesses":null,
-            "awaySince":null}],
+            "awaySince":null,
+            "coverage":{"pauseCovered":false,
+            "uncovered":"it is denied",
+            "crashFailoverMillis":22000}}],
             "resources":[{"id":"ledger",
             "application":"default",
             "targetRole":"started",
@@ -207,7 +210,10 @@ class JsonOutputTest {
                     List.of(CLAIM),
                     new ClusterStatus.NodeHealth(
                         ClusterStatus.Color.RED, -1_000_000, List.of("#health-heap=red")),
-                    new TreeMap<>(Map.of("memory", new ClusterStatus.Capacity(4096, 512)))))),
+                    new TreeMap<>(Map.of("memory", new ClusterStatus.Capacity(4096, 512))),
+                    /* witnesses= */ null,
+                    /* awaySince= */ null,
+                    new ClusterStatus.Coverage(false, "it is denied", 22_000L)))),
         List.of(
             new ClusterStatus.ResourceStatus(
                 "ledger",

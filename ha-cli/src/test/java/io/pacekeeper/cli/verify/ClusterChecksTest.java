@@ -58,6 +58,7 @@ class ClusterChecksTest {
     String name = "";
     int leaseSeconds = 20;
     String unguarded = "";
+    String uncovered = "";
     boolean online = true;
     final TreeSet<String> code = new TreeSet<>();
     final TreeMap<String, String> devices = new TreeMap<>();
@@ -72,7 +73,7 @@ class ClusterChecksTest {
   }
 
   @Test
-  void aNodeNeedsACompanionThatOutlivesItsJvm() {
+  void aNodeWhosePauseIsCoveredNeedsNoCompanion() {
     node("guarded");
     node("off").unguarded = "companions are turned off";
     node("old").unguarded = null;
@@ -81,10 +82,42 @@ class ClusterChecksTest {
     assertResults("companions")
         .containsExactly(
             tuple("guarded", OK),
-            tuple("off", PROBLEM),
+            tuple("off", OK),
             tuple("old", UNCHECKED),
             tuple("young", UNCHECKED));
-    assertThat(findings("companions").get(1).text()).endsWith("companions are turned off");
+    assertThat(findings("companions").get(1).text())
+        .endsWith("within 22s, because companions are turned off");
+    assertResults("pauses").allMatch(found -> found.toList().contains(OK)).hasSize(4);
+  }
+
+  @Test
+  void aNodeNeedsACompanionIfTheEndOfItsLeaseProvesNothing() {
+    options = ClusterProperty.of("fencing").set(options, "companion");
+    node("guarded");
+    node("off").unguarded = "companions are turned off";
+
+    assertResults("companions").containsExactly(tuple("guarded", OK), tuple("off", PROBLEM));
+  }
+
+  @Test
+  void aNodeThatLacksItsTimerIsAProblemWithItsOwnRemedy() {
+    Node node = node("denied");
+    node.unguarded = "it is process 1";
+    node.uncovered = "native access is denied: allow it";
+
+    assertThat(only("pauses").result()).isEqualTo(PROBLEM);
+    assertThat(only("pauses").remedy()).isEqualTo(node.uncovered);
+    assertThat(only("companions").result()).isEqualTo(PROBLEM);
+  }
+
+  @Test
+  void aNodeOfTheLastReleaseStillNeedsACompanion() {
+    Node node = node("old");
+    node.unguarded = "it is process 1";
+    node.uncovered = null;
+
+    assertThat(only("companions").result()).isEqualTo(PROBLEM);
+    assertThat(findings("pauses")).isEmpty();
   }
 
   @Test
@@ -379,6 +412,7 @@ class ClusterChecksTest {
               "process",
               1,
               node.unguarded,
+              node.uncovered,
               /* notice= */ null,
               ImmutableSortedMap.of(),
               MemberDocument.LeftAlone.NOTHING,

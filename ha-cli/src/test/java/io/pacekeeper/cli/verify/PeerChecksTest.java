@@ -103,6 +103,7 @@ class PeerChecksTest {
         "",
         FeatureSet.NEWEST,
         /* unguarded= */ null,
+        /* uncovered= */ null,
         /* notice= */ null,
         new TreeMap<>(),
         MemberDocument.LeftAlone.NOTHING,

@@ -259,6 +259,13 @@ public sealed interface Input {
   record CompanionChanged(String unguarded) implements Input {}
 
   /**
+   * Tells whether this JVM is ended if it is paused past its lease.
+   *
+   * @param uncovered why it may not be, as a sentence without its end; empty if it is
+   */
+  record PauseCoverChanged(String uncovered) implements Input {}
+
+  /**
    * The operating system has proved that these earlier JVMs, by their ids in the cluster, have
    * ended.
    */

@@ -16,6 +16,7 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.LeaseTimes;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.MemberDocument.LeftAlone;
 import io.pacekeeper.core.document.ReportDocument.Spared;
 import io.pacekeeper.core.document.Stored;
@@ -172,6 +173,11 @@ public final class ClusterView {
   /** Returns the status. */
   public ClusterStatus status() {
     return shown.get().status();
+  }
+
+  /** Returns a member's part of the status alone, or null while its companion starts. */
+  public ClusterStatus.@Nullable Coverage coverage(String node, MemberDocument member) {
+    return NodeCoverage.of(node, member, documents);
   }
 
   /** Returns when the status changes although no document does, or null. */

@@ -78,7 +78,8 @@ record NodeAssembly(
         member == null || member.peer() == null ? null : witnesses(name),
         membership == Membership.UNCLEAN || membership == Membership.OFFLINE
             ? ages.lastWrite(name)
-            : null);
+            : null,
+        member == null ? null : NodeCoverage.of(name, member, documents));
   }
 
   private List<String> witnesses(String node) {

@@ -386,6 +386,7 @@ class DiagnosisTest {
         plain.process(),
         FeatureSet.NEWEST,
         null,
+        /* uncovered= */ null,
         notice,
         plain.capacity(),
         new LeftAlone(true, ImmutableSortedSet.of()),

@@ -51,6 +51,7 @@ class PeerFormatTest {
             "",
             FeatureSet.NEWEST,
             /* unguarded= */ null,
+            /* uncovered= */ null,
             /* notice= */ null,
             new TreeMap<>(),
             MemberDocument.LeftAlone.NOTHING,

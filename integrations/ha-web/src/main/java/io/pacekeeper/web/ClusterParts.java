@@ -48,7 +48,9 @@ final class ClusterParts {
       List<ClusterStatus.Claim> standbyClaims,
       List<ClusterStatus.Claim> maintenanceClaims,
       @Nullable Instant awaySince,
-      @Nullable String waitsFor) {
+      @Nullable String waitsFor,
+      @Nullable String unguarded,
+      ClusterStatus.@Nullable Coverage coverage) {
     static Node of(ClusterStatus.NodeStatus node) {
       return new Node(
           node.name(),
@@ -60,7 +62,9 @@ final class ClusterParts {
           node.details().standbyClaims(),
           node.details().maintenanceClaims(),
           node.details().awaySince(),
-          node.details().waitsFor());
+          node.details().waitsFor(),
+          node.details().unguarded(),
+          node.details().coverage());
     }
   }
 

@@ -117,6 +117,17 @@ export function showResource(id) {
   });
 }
 
+/** Returns what happens if the JVM of a node is paused or crashes. */
+function coverage(node) {
+  if (!node.coverage) return null;
+  const { pauseCovered, uncovered, crashFailoverMillis: millis } = node.coverage;
+  const crash = millis === null ? text('crash.confirmed') : millis ? text('crash.lease', millis / 1000) : text('crash.atOnce');
+  return [
+    pauseCovered !== null && el('p', pauseCovered ? text('pause.covered') : text('pause.uncovered', uncovered)),
+    el('p', crash, node.unguarded && ` ${text('crash.unreported', node.unguarded)}`),
+  ];
+}
+
 export function showNode(name) {
   show(name, async () => {
     const node = state.parts.get('nodes').find(one => one.name === name);
@@ -124,7 +135,7 @@ export function showNode(name) {
     // If a failure has caused the standby, link to the failed resource, whose details say how to end it.
     const cause = node.standbyBy && button('button.link', text('standbyBy', node.standbyBy), () => showResource(node.standbyBy));
     const verb = node.standby ? 'unstandby' : 'standby';
-    return [el('p', nodeStates(node)), el('p', cause), el('div.buttons', offer(`${verb}.button`, { verb, node: name }))];
+    return [el('p', nodeStates(node)), el('p', cause), coverage(node), el('div.buttons', offer(`${verb}.button`, { verb, node: name }))];
   });
 }
 

@@ -100,7 +100,7 @@ const SIGNS = {
   'job.stopped': ['bad', '✕'], 'job.unknown': ['warn', '?'], succeeded: ['good', '✓'], interrupted: ['warn', '▲'],
   'job.failing': ['bad', '✕'], 'job.open': ['warn', '▲'], running: ['quiet', '…'], missed: ['warn', '▲'], withheld: ['warn', '?'], unlisted: ['warn', '?'],
   'result.going': ['warn', '…'], 'result.unfinished': ['warn', '…'], 'result.done': ['good', '✓'], 'result.refused': ['bad', '⊘'],
-  'result.failed': ['bad', '✕'], 'result.unknown': ['warn', '?'],
+  'result.failed': ['bad', '✕'], 'result.unknown': ['warn', '?'], pauseUncovered: ['warn', '▲'],
 };
 
 export function badge(state, ...values) {
@@ -123,4 +123,5 @@ export const nodeStates = node => [
   badge(node.membership), node.leaving && badge('leaving'),
   inStandby(node) && badge('standby'), claims(node.standbyClaims),
   node.maintenance && badge('maintenance'), claims(node.maintenanceClaims),
+  node.coverage?.pauseCovered === false && badge('pauseUncovered'),
 ];

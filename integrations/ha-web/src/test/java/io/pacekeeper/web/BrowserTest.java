@@ -79,6 +79,20 @@ class BrowserTest {
     await().atMost(Duration.ofSeconds(30)).until(() -> !browser.driver.findElements(gap).isEmpty());
   }
 
+  @Test
+  @Tag("slow")
+  void aNodeSaysWhatHappensAtAPauseAndAtACrash() {
+    browser.logIn(server, "bob");
+
+    browser.click("#grid thead th:last-child button");
+
+    browser.sees(
+        "#details",
+        "A pause is covered",
+        "A crash fails over within 22 s.",
+        "because companions are turned off");
+  }
+
   @Tag("thorough")
   @Test
   void aPrimaryIsMarkedIfOnlyItsReplicasAreMonitored() {

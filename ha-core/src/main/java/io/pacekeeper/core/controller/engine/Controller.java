@@ -287,6 +287,7 @@ public final class Controller {
           Input.ResourceRemoved _,
           Input.EligibilityChanged _,
           Input.CompanionChanged _,
+          Input.PauseCoverChanged _,
           Input.DeviceUnreliable _,
           Input.AttributeSet _,
           Input.PeerPortOpened _ ->

@@ -272,6 +272,7 @@ public final class Reporter {
         && shown.devices().equals(profile.devices())
         && shown.unreliableDevices().equals(profile.unreliableDevices())
         && Objects.equals(shown.unguarded(), profile.unguarded())
+        && Objects.equals(shown.uncovered(), profile.uncovered())
         && Objects.equals(shown.peer(), profile.peer())
         && Objects.equals(shown.notice(), notices.notice())
         && shown.leftAlone().equals(notices.leftAlone())

@@ -39,6 +39,7 @@ public final class NodeProfile {
 
   private @Nullable String obstacle;
   private @Nullable String unguarded;
+  private @Nullable String uncovered;
   private @Nullable PeerEndpoint peer;
 
   public NodeProfile(ControllerOptions options, ClusterDocuments documents) {
@@ -66,6 +67,8 @@ public final class NodeProfile {
       obstacle = changed.obstacle();
     } else if (input instanceof Input.CompanionChanged changed) {
       unguarded = changed.unguarded();
+    } else if (input instanceof Input.PauseCoverChanged changed) {
+      uncovered = changed.uncovered();
     } else if (input instanceof Input.DeviceUnreliable news) {
       unreliableDevices.put(news.device(), news.reason());
     } else if (input instanceof Input.AttributeSet set) {
@@ -175,6 +178,11 @@ public final class NodeProfile {
   /** Returns why no companion guards this node; empty if one does, null if that is not known. */
   public @Nullable String unguarded() {
     return unguarded;
+  }
+
+  /** Returns why a pause of this JVM is not covered; empty if it is, null if that is not known. */
+  public @Nullable String uncovered() {
+    return uncovered;
   }
 
   /** Returns why each fencing device of this node cannot be used; empty if it can. */
