@@ -5,22 +5,28 @@ import io.pacekeeper.runtime.log.SafeLog;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** The sockets that prove the end of this JVM to the next one on its machine. */
+/**
+ * The sockets that prove the end of this JVM to the next one on its machine. Each folder gets a
+ * socket of its own, and each socket is a proof by itself, because the next JVM may share only one
+ * of the folders.
+ */
 final class DeathProofs {
   private static final SafeLog LOG = new SafeLog(DeathProofs.class);
 
   private final String name;
-  private final String folder;
+  private final List<String> folders;
   private final String process;
 
   // Guarded by this.
-  private @Nullable LifeSocket ofProcess;
-  private @Nullable LifeSocket ofIncarnation;
+  private List<LifeSocket> ofProcess = List.of();
+  private List<LifeSocket> ofIncarnation = List.of();
 
   private volatile boolean kept;
 
@@ -30,45 +36,59 @@ final class DeathProofs {
    * @param name the cluster and the node, for the log
    * @param process the id of this JVM, which is also that of its first incarnation
    */
-  DeathProofs(String name, String folder, String process) {
+  DeathProofs(String name, List<String> folders, String process) {
     this.name = name;
-    this.folder = folder;
+    this.folders = folders.stream().distinct().toList();
     this.process = process;
+  }
+
+  /**
+   * Returns the folders that can outlive this JVM. The containers of a Kubernetes pod share {@code
+   * /dev/shm}, also across a restart, but in plain Docker only a volume survives.
+   */
+  static List<String> folders() {
+    return List.of(System.getProperty("java.io.tmpdir"), "/dev/shm");
   }
 
   /** Leaves the proof for this JVM, and returns the ids that earlier JVMs have left one for. */
   synchronized Set<String> exchange() {
-    try {
-      ofProcess = LifeSocket.open(Path.of(folder), process);
-      return ofProcess.endedProcesses(Instant.now());
-    } catch (IOException | RuntimeException e) {
-      failed(e);
-      return Set.of();
+    ofProcess = open(process);
+    Set<String> ended = new HashSet<>();
+    for (LifeSocket socket : ofProcess) {
+      try {
+        ended.addAll(socket.endedProcesses(Instant.now()));
+      } catch (IOException | RuntimeException e) {
+        LOG.debug("{} cannot read the proofs of earlier JVMs", name, e);
+      }
     }
+    return ended;
   }
 
   /** Leaves one for a later incarnation, too, because a revoked lease does not name its JVM. */
   synchronized void joinedAgain(String incarnation) {
-    if (ofProcess == null) {
-      return;
-    }
-    if (ofIncarnation != null) {
-      ofIncarnation.close();
-      ofIncarnation = null;
-    }
-    try {
-      ofIncarnation = LifeSocket.open(Path.of(folder), incarnation);
-    } catch (IOException | RuntimeException e) {
-      failed(e);
+    if (!ofProcess.isEmpty()) {
+      ofIncarnation.forEach(LifeSocket::close);
+      ofIncarnation = open(incarnation);
     }
   }
 
-  private void failed(Exception e) {
-    LOG.info(
-        "{} can leave no proof of its death in {} ({}), so if no companion reports it, services wait for the lease: set java.io.tmpdir to another folder with a short path on a local volume",
-        name,
-        folder,
-        e.getMessage());
+  private List<LifeSocket> open(String id) {
+    List<LifeSocket> sockets = new ArrayList<>();
+    StringJoiner failures = new StringJoiner(" or ");
+    for (String folder : folders) {
+      try {
+        sockets.add(LifeSocket.open(Path.of(folder), id));
+      } catch (IOException | RuntimeException e) {
+        failures.add(folder + " (" + e.getMessage() + ")");
+      }
+    }
+    if (sockets.isEmpty()) {
+      LOG.info(
+          "{} can leave no proof of its death in {}, so if no companion reports it, services wait for the lease: set java.io.tmpdir to another folder with a short path on a local volume",
+          name,
+          failures);
+    }
+    return sockets;
   }
 
   /**
@@ -82,10 +102,9 @@ final class DeathProofs {
   }
 
   synchronized void close() {
-    Stream.of(ofProcess, ofIncarnation)
-        .filter(Objects::nonNull)
+    Stream.concat(ofProcess.stream(), ofIncarnation.stream())
         .forEach(kept ? LifeSocket::closeAsEnded : LifeSocket::close);
-    ofProcess = null;
-    ofIncarnation = null;
+    ofProcess = List.of();
+    ofIncarnation = List.of();
   }
 }

@@ -125,7 +125,7 @@ final class NodeMembership extends AbstractMembership {
     this.proofs =
         new DeathProofs(
             "cluster=" + cluster + " node=" + settings.node(),
-            System.getProperty("java.io.tmpdir"),
+            DeathProofs.folders(),
             controller.process());
     this.watchdog =
         new LeaseWatchdog(
