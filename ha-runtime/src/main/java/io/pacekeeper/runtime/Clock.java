@@ -2,7 +2,6 @@ package io.pacekeeper.runtime;
 
 import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.controller.Moment;
-import java.time.Instant;
 
 /** A clock with monotonic time, for durations and leases, and wall-clock time, for people. */
 @ToolApi
@@ -25,16 +24,6 @@ public interface Clock {
 
   /** Returns the system clock. */
   static Clock system() {
-    return new Clock() {
-      @Override
-      public Moment now() {
-        return new Moment(nanoTime(), Instant.now());
-      }
-
-      @Override
-      public long nanoTime() {
-        return System.nanoTime();
-      }
-    };
+    return SystemClock.INSTANCE;
   }
 }

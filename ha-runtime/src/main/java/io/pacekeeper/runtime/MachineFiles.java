@@ -2,6 +2,7 @@ package io.pacekeeper.runtime;
 
 import com.google.common.hash.Hashing;
 import io.pacekeeper.core.document.ReportDocument.Machine;
+import io.pacekeeper.runtime.companion.ContainerLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -12,9 +13,6 @@ import java.util.stream.Stream;
 
 /** Reads from the files of Linux on which machine this JVM runs. */
 final class MachineFiles {
-  /** Linux gives its first process namespace this fixed number. */
-  private static final String ALL_PROCESSES = "pid:[4026531836]";
-
   private MachineFiles() {}
 
   /** Returns the machine whose files are below this folder; it is unknown on other systems. */
@@ -25,7 +23,8 @@ final class MachineFiles {
     }
     // A restarted container has a new process namespace, and the daemons of the old one are gone.
     // So it only matters whether the node sees the host's processes.
-    boolean contained = !link(root.resolve("proc/self/ns/pid")).equals(ALL_PROCESSES);
+    boolean contained =
+        !link(root.resolve("proc/self/ns/pid")).equals(ContainerLayout.HOST_PROCESSES);
     String network = link(root.resolve("proc/self/ns/net"));
     return new Machine(hardware(root), boot, contained ? network + " container" : network);
   }

@@ -11,6 +11,7 @@ import io.pacekeeper.runtime.companion.DeathReporter;
 import io.pacekeeper.runtime.companion.LostVariables;
 import io.pacekeeper.runtime.companion.OuterWatchdog;
 import io.pacekeeper.runtime.external.AgentHost;
+import io.pacekeeper.runtime.lease.KernelTimer;
 import io.pacekeeper.runtime.log.SafeLog;
 import java.util.List;
 import java.util.function.Consumer;
@@ -26,76 +27,61 @@ final class NodeCompanion {
   /** What is said of a node whose companion is overdue, or has ended and is not back yet. */
   static final String NOT_YET = "its companion is not there yet, or not any more";
 
+  private static final String UNSUPPORTED = "this kind of store does not support companions";
   private static final String CANNOT_REPORT = "its companion cannot report a crash: ";
 
-  private final boolean required;
+  private final RuntimeSettings settings;
   private final @Nullable CompanionProcess process;
   private final String unguarded;
-  private final boolean leavesProof;
+
+  /** Why the node lacks a companion that it wants, or why that cannot report; empty otherwise. */
+  private final String lack;
 
   private NodeCompanion(
-      boolean required, @Nullable CompanionProcess process, String unguarded, boolean leavesProof) {
-    this.leavesProof = leavesProof;
-    this.required = required;
+      RuntimeSettings settings, @Nullable CompanionProcess process, String unguarded, String lack) {
+    this.settings = settings;
     this.process = process;
     this.unguarded = unguarded;
+    this.lack = lack;
   }
 
   /**
    * Creates the companion of a run; {@link #begin} starts its process.
    *
    * @param mailbox is told when the companion begins or stops to guard the node
+   * @param works is told whether there is a companion that would kill the JVM
    */
-  static NodeCompanion of(RuntimeSettings settings, Consumer<? super Input> mailbox) {
+  static NodeCompanion of(
+      RuntimeSettings settings, Consumer<? super Input> mailbox, Consumer<Boolean> works) {
     warnOfLostVariables(settings);
     boolean required = settings.companion() == Companion.REQUIRED;
     if (settings.companion() == Companion.OFF) {
-      return new NodeCompanion(false, null, "companions are turned off", false);
+      return new NodeCompanion(settings, null, "companions are turned off", "");
     }
-    CompanionProcess process = null;
-    boolean processOne = false;
-    String unguarded = NodeDetails.COMPANION_STARTING;
     try {
       CompanionLaunch launch = settings.companions().get();
-      if (launch == null) {
-        unguarded = "this kind of store does not support companions";
-      }
       if (launch == null && required) {
-        throw new HaException("this kind of store does not support companions");
+        throw new HaException(UNSUPPORTED);
+      } else if (launch == null) {
+        return new NodeCompanion(settings, null, UNSUPPORTED, "");
       }
-      if (launch != null) {
-        processOne = ContainerLayout.isProcessOne();
-        CompanionProcess.requireSupported();
-        String layout = ContainerLayout.obstacle();
-        if (!layout.isEmpty()) {
-          LOG.warn(
-              "cluster={} node={} is not guarded, because {}{}",
+      CompanionProcess.requireSupported();
+      String layout = ContainerLayout.obstacle();
+      launch = launch.withLease(settings.options().lease().length());
+      CompanionProcess process =
+          new CompanionProcess(
               settings.cluster(),
               settings.node(),
-              CANNOT_REPORT,
-              layout);
-        }
-        launch = launch.withLease(settings.options().lease().length());
-        process =
-            new CompanionProcess(
-                settings.cluster(),
-                settings.node(),
-                AgentHost.provider() == null
-                    ? launch
-                    : launch.withAgents(settings.node(), settings.agentFolder()),
-                timeouts(settings),
-                listener(required, layout, mailbox));
-      }
+              AgentHost.provider() == null
+                  ? launch
+                  : launch.withAgents(settings.node(), settings.agentFolder()),
+              timeouts(settings),
+              listener(required, layout, mailbox, works));
+      return new NodeCompanion(settings, process, NodeDetails.COMPANION_STARTING, layout);
     } catch (HaException e) {
-      unguarded = "it has no companion: " + e.getMessage();
-      LOG.warn(
-          "cluster={} node={} has no companion: {}{}",
-          settings.cluster(),
-          settings.node(),
-          e.getMessage(),
-          required ? "; nothing can run on it" : "; the lease alone guards it");
+      String lack = String.valueOf(e.getMessage());
+      return new NodeCompanion(settings, null, "it has no companion: " + lack, lack);
     }
-    return new NodeCompanion(required, process, unguarded, process != null || processOne);
   }
 
   private static void warnOfLostVariables(RuntimeSettings settings) {
@@ -121,7 +107,7 @@ final class NodeCompanion {
    * @param layout why even a working companion could not report a crash; empty if it could
    */
   static OuterWatchdog.Listener listener(
-      boolean required, String layout, Consumer<? super Input> mailbox) {
+      boolean required, String layout, Consumer<? super Input> mailbox, Consumer<Boolean> works) {
     return new OuterWatchdog.Listener() {
       private boolean starting = true;
 
@@ -138,9 +124,15 @@ final class NodeCompanion {
 
       @Override
       public void guards() {
+        works.accept(true);
         if (required) {
           mailbox.accept(new Input.EligibilityChanged(null));
         }
+      }
+
+      @Override
+      public void lost() {
+        works.accept(false);
       }
 
       @Override
@@ -159,12 +151,12 @@ final class NodeCompanion {
   }
 
   boolean isRequired() {
-    return required;
+    return settings.companion() == Companion.REQUIRED;
   }
 
   /** Returns what speaks against the node from the beginning on, or null. */
   @Nullable String obstacle() {
-    return required ? WITHOUT : null;
+    return isRequired() ? WITHOUT : null;
   }
 
   /** Returns why nothing guards the node at the beginning. */
@@ -172,15 +164,43 @@ final class NodeCompanion {
     return unguarded;
   }
 
-  void begin() {
+  /**
+   * Starts the companion, and logs what the node lacks.
+   *
+   * @param safeWithout whether the node would need a companion only for a quicker failover
+   */
+  void begin(boolean safeWithout) {
+    if (!lack.isEmpty()) {
+      logLack(safeWithout);
+    }
     if (process != null) {
       process.start();
     }
   }
 
-  /** Returns whether the node is to exchange {@link DeathProofs}. */
-  boolean leavesProof() {
-    return leavesProof;
+  private void logLack(boolean safeWithout) {
+    boolean endsWithContainer = process != null || ContainerLayout.isProcessOne();
+    if (safeWithout && endsWithContainer) {
+      LOG.info(
+          "cluster={} node={} ends with exit status {} if it is paused past its lease. After a crash, its services wait until its container is back or its lease has ended; under pk-guard they would fail over at once",
+          settings.cluster(),
+          settings.node(),
+          KernelTimer.exitStatus());
+    } else if (process != null) {
+      LOG.warn(
+          "cluster={} node={} is not guarded, because {}{}",
+          settings.cluster(),
+          settings.node(),
+          CANNOT_REPORT,
+          lack);
+    } else {
+      LOG.warn(
+          "cluster={} node={} has no companion: {}; {}",
+          settings.cluster(),
+          settings.node(),
+          lack,
+          isRequired() ? "nothing can run on it" : "nobody reports its crash");
+    }
   }
 
   void end() {

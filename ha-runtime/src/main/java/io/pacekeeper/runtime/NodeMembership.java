@@ -19,6 +19,7 @@ import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.SchedulerDecision;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.StoreClock;
+import io.pacekeeper.runtime.companion.LaunchMechanism;
 import io.pacekeeper.runtime.external.AgentHost;
 import io.pacekeeper.runtime.fencing.DeviceCalls;
 import io.pacekeeper.runtime.fencing.DeviceMonitors;
@@ -62,6 +63,8 @@ final class NodeMembership extends AbstractMembership {
   private final Consumer<? super SchedulerDecision> onDecision;
   private final Consumer<@Nullable HaException> onEnd;
   private final NodeCompanion companion;
+  private final boolean runsAgents;
+  private final PauseCover pauses;
   private final DeathProofs proofs;
   private final Controller controller;
   private final LeaseWatchdog watchdog;
@@ -110,7 +113,9 @@ final class NodeMembership extends AbstractMembership {
       Consumer<@Nullable HaException> onEnd) {
     super(owner, settings.clock());
     this.layer = settings.layers().get();
-    if (settings.agents().everything() || resources.stream().anyMatch(NodeMembership::hasAgent)) {
+    this.runsAgents =
+        settings.agents().everything() || resources.stream().anyMatch(NodeMembership::hasAgent);
+    if (runsAgents) {
       layer.admitAgents();
     }
     ControllerOptions options = settings.controllerOptions(resources);
@@ -121,7 +126,7 @@ final class NodeMembership extends AbstractMembership {
     this.onDecision = onDecision;
     this.onEnd = onEnd;
     this.warmup = new WarmupThread(cluster, options, layer);
-    this.companion = NodeCompanion.of(settings, this::post);
+    this.companion = NodeCompanion.of(settings, this::post, this::companionWorks);
     this.proofs =
         new DeathProofs(
             "cluster=" + cluster + " node=" + settings.node(),
@@ -135,6 +140,7 @@ final class NodeMembership extends AbstractMembership {
             haltMessageTimeout(settings.options().lease()),
             companion.outerWatchdog(),
             companion.isRequired());
+    this.pauses = new PauseCover(settings, watchdog, this::post);
     this.throttling =
         new CpuThrottling("ha-" + cluster + "-cpu", settings.options().lease().length());
     watchdog.useThrottling(throttling::finding);
@@ -203,8 +209,9 @@ final class NodeMembership extends AbstractMembership {
     if (layer.isStandalone()) {
       loop.post(new Input.Standalone());
     }
-    companion.begin();
-    if (companion.leavesProof()) {
+    boolean hasTimer = pauses.update(companion.outerWatchdog() != null);
+    companion.begin(hasTimer && !runsAgents);
+    if (leavesProof()) {
       loop.post(new Input.ProcessesEnded(proofs.exchange()));
     }
     thread.start(loop);
@@ -221,6 +228,15 @@ final class NodeMembership extends AbstractMembership {
       end(new HaException(settings.node() + " could not be started", e));
       throw e;
     }
+  }
+
+  /** The lock of a standalone node's folder is its proof. */
+  private boolean leavesProof() {
+    return LaunchMechanism.isLinux() && !layer.isStandalone();
+  }
+
+  private void companionWorks(boolean works) {
+    var _ = pauses.update(works);
   }
 
   private void take(Input.FromLayer input) {
@@ -446,7 +462,7 @@ final class NodeMembership extends AbstractMembership {
     if (event instanceof ClusterEvent.Joined as) {
       agentRequests.joined(as.incarnation());
       Optional.ofNullable(layer.transactions()).ifPresent(own -> own.joined(as.incarnation()));
-      if (companion.leavesProof() && !as.incarnation().equals(controller.process())) {
+      if (leavesProof() && !as.incarnation().equals(controller.process())) {
         // The loop must not wait for a disk.
         LOG.attempt(
             "leave a proof of its death",

@@ -12,11 +12,12 @@ import org.junit.jupiter.api.Test;
 /** What a node tells the cluster of its companion. */
 class CompanionStatusTest {
   private final List<Input> told = new ArrayList<>();
-  private final OuterWatchdog.Listener companion = NodeCompanion.listener(false, "", told::add);
+  private final OuterWatchdog.Listener companion =
+      NodeCompanion.listener(false, "", told::add, _ -> {});
 
   @Test
   void aCompanionThatEndsWithItsJvmDoesNotGuardButLetsServicesRun() {
-    OuterWatchdog.Listener required = NodeCompanion.listener(true, "it ends", told::add);
+    OuterWatchdog.Listener required = NodeCompanion.listener(true, "it ends", told::add, _ -> {});
 
     required.obstacleChanged("");
     required.guards();

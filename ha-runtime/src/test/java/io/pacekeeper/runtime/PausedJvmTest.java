@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class PausedJvmTest {
   private static final Duration LEASE = Duration.ofSeconds(4);
+  private static final String ALLOWED = "--enable-native-access=ALL-UNNAMED";
 
   /**
    * When a thread of the paused JVM began its operation, which is before it checks the lease. The
@@ -50,8 +51,18 @@ class PausedJvmTest {
   }
 
   @Test
-  void aJvmThatWasPausedPastItsLeaseIsHaltedBeforeAnythingBegins() throws Exception {
-    Path output = start();
+  void theKernelEndsAJvmThatIsPausedPastItsLease() throws Exception {
+    start(ALLOWED);
+
+    signal("STOP");
+
+    assertThat(process.onExit()).succeedsWithin(LEASE.multipliedBy(2));
+    assertThat(process.exitValue()).isEqualTo(137);
+  }
+
+  @Test
+  void withoutNativeAccessItIsHaltedBeforeAnythingBegins() throws Exception {
+    Path output = start("--illegal-native-access=deny");
 
     signal("STOP");
     await().pollDelay(LEASE.plusMillis(500)).until(() -> true);
@@ -66,7 +77,7 @@ class PausedJvmTest {
 
   @Test
   void aJvmThatWasPausedForAThirdOfItsLeaseGoesOn() throws Exception {
-    Path output = start();
+    Path output = start(ALLOWED);
 
     signal("STOP");
     await().pollDelay(LEASE.dividedBy(3)).until(() -> true);
@@ -79,11 +90,12 @@ class PausedJvmTest {
     assertThat(lines(output, "stop")).isEmpty();
   }
 
-  private Path start() throws IOException {
+  private Path start(String nativeAccess) throws IOException {
     Path output = folder.resolve("output");
     process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                nativeAccess,
                 "-Xmx128m",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",

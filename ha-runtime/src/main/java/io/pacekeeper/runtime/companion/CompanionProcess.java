@@ -319,6 +319,7 @@ public final class CompanionProcess implements OuterWatchdog {
           backoff.toMillis());
       absence.begin(reason);
       absence.obstacle("it does not run");
+      listener.lost();
       sleep(backoff);
     }
   }

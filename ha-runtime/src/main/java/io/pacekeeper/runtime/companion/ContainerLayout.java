@@ -65,6 +65,11 @@ public final class ContainerLayout {
   /** The name of process 1 in a Kubernetes pod whose containers share a process namespace. */
   private static final String PAUSE = "pause";
 
+  /** Linux gives its first process namespace this fixed number. */
+  public static final String HOST_PROCESSES = "pid:[4026531836]";
+
+  private static final String HOST_CGROUPS = "cgroup:[4026531835]";
+
   private static final int MAX_DEPTH = 10;
 
   private final Path proc;
@@ -75,6 +80,26 @@ public final class ContainerLayout {
 
   public static boolean isProcessOne() {
     return LaunchMechanism.isLinux() && ProcessHandle.current().pid() == 1;
+  }
+
+  /**
+   * Returns whether this JVM runs in a container, which has its own namespace for processes or, if
+   * it shares the host's processes, for cgroups.
+   */
+  public static boolean isContainer() {
+    return new ContainerLayout(Path.of("/proc")).hasOwnNamespace();
+  }
+
+  boolean hasOwnNamespace() {
+    return isOwn("pid", HOST_PROCESSES) || isOwn("cgroup", HOST_CGROUPS);
+  }
+
+  private boolean isOwn(String kind, String ofHost) {
+    try {
+      return !Files.readSymbolicLink(proc.resolve("self/ns/" + kind)).toString().equals(ofHost);
+    } catch (IOException e) {
+      return false; // This system has no such namespaces.
+    }
   }
 
   /**

@@ -49,7 +49,7 @@ public final class LaunchMechanism {
         : null;
   }
 
-  static boolean isLinux() {
+  public static boolean isLinux() {
     return "Linux".equals(System.getProperty("os.name"));
   }
 }

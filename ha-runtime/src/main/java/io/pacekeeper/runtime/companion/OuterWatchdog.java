@@ -38,6 +38,9 @@ public interface OuterWatchdog extends AutoCloseable {
      */
     default void obstacleChanged(String reason) {}
 
+    /** Called when a companion has ended, hangs or could not be started. */
+    default void lost() {}
+
     /**
      * Called when the JVM has been without a working companion for longer than {@link
      * CompanionProcess.Timeouts#missing}.

@@ -37,8 +37,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>SIGKILL (status 137), on Linux unless the JVM is process 1.
  *   <li>A deliberate SIGBUS (status 135), for process 1 of a container. It needs a writable {@code
  *       java.io.tmpdir} and the module {@code jdk.unsupported}.
- *   <li>{@code Runtime.halt}, however long it takes. A service can then run twice.
+ *   <li>{@code Runtime.halt}, however long it takes. Without a timer, a service can then run twice.
  * </ol>
+ *
+ * <p>If all that takes too long, the node's {@link KernelTimer} ends the process, if it has one.
  *
  * <p>See {@code docs/design/companion.md#halting-in-time}.
  */

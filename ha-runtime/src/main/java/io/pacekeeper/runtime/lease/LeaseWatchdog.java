@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Nothing can delay the halt: the watchdog does not use the loop's thread, waits only briefly
  * for its {@link LastWords}, and calls a {@link Halter}, which runs no shutdown hooks.
+ *
+ * <p>A pause of the whole JVM stops that thread too. So the companion and the kernel's timer get
+ * the deadline as well, each a little later, because the earlier ones can say more about the cause.
+ * With the default lease of 20 s, the three end the JVM at 19 s, 19.75 s and 19.875 s.
  */
 public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
   /** How often the thread checks the clock even if no other thread has woken it. */
@@ -61,6 +65,7 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
   private final Thread thread;
   private final HeapWatch heap = new HeapWatch();
   private final LastWords words;
+  private final TimerDeadline timer = new TimerDeadline();
   private final AtomicReference<Effect.@Nullable Halt> haltReason = new AtomicReference<>();
   private volatile Effect.@Nullable WatchdogDeadlines deadlines;
   private volatile Supplier<String> throttling = () -> NOTHING;
@@ -132,6 +137,14 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
   }
 
   /**
+   * Lets this timer end the JVM if the halt is late. The timer must count on this watchdog's clock.
+   * The watchdog closes it.
+   */
+  public void use(ExitTimer opened) {
+    timer.use(opened);
+  }
+
+  /**
    * Sets the source of the note on CPU throttling, which is added to the message of a halt at the
    * end of the lease.
    *
@@ -166,8 +179,7 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
   public void set(Effect.WatchdogDeadlines newest) {
     if (isLate()) {
       // After a pause of the JVM this thread may run before the guard's. The old deadline was
-      // missed, so
-      // a renewal that came later must not save the JVM.
+      // missed, so a renewal that came later must not save the JVM.
       LockSupport.unpark(thread);
       return;
     }
@@ -175,6 +187,8 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
       return; // The loop says it twice, and each message costs the companion an answer.
     }
     Effect.WatchdogDeadlines before = deadlines;
+    // The timer comes first, because the new deadlines let services and runs begin.
+    timer.moveTo(newest.halts() ? afterOuter(outerKillAtNanos(newest)) : TimerDeadline.NEVER);
     deadlines = newest;
     LockSupport.unpark(thread);
     if (outer != null) {
@@ -218,6 +232,7 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
     haltReason.compareAndSet(null, halt);
     LockSupport.unpark(thread);
     try {
+      limitHalt();
       if (outer != null) {
         killLater(outer, halt);
       }
@@ -246,6 +261,16 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
 
   private long outerKillAtNanos(Effect.WatchdogDeadlines armed) {
     return armed.haltAtNanos() + WORDS_UNTIL_KILL * wordNanos;
+  }
+
+  /** Returns the timer's turn, halfway between the companion's and the end of the kill budget. */
+  private long afterOuter(long outerNanos) {
+    return outerNanos + wordNanos / 2;
+  }
+
+  /** Makes the timer end this JVM if the halt does not end it in time. */
+  private void limitHalt() {
+    timer.haltBy(afterOuter(nanoTime.getAsLong() + haltTimeoutNanos()));
   }
 
   /** Returns how long the companion may wait for a halt, which must not outlast the lease. */
@@ -316,11 +341,14 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
     return current == null || isHalting() ? 0 : current.haltAtNanos() - nanoTime.getAsLong();
   }
 
-  /** Ends the thread. Call this only after the last resource has stopped. */
+  /** Ends the thread and the timer. Call this only after the last resource has stopped. */
   @Override
   public void close() {
     closed = true;
     LockSupport.unpark(thread);
+    if (!isHalting()) {
+      timer.close();
+    }
   }
 
   private void run() {
@@ -334,6 +362,11 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
 
   /** Halts even if the heap is too full for the first attempt. */
   private void endAfter(Throwable failure) {
+    try {
+      limitHalt();
+    } catch (Throwable e) {
+      // The timer keeps the deadline of the lease.
+    }
     try {
       say(describe(WATCHDOG_FAILED, failure), 0);
     } catch (Throwable e) {
@@ -357,6 +390,7 @@ public final class LeaseWatchdog implements OperationWatchdog, AutoCloseable {
     }
     boolean hadGrace = current != null && current.haltAtNanos() != current.killAtNanos();
     haltReason.compareAndSet(null, hadGrace ? GRACE_ENDS : LEASE_ENDS);
+    limitHalt();
     return true;
   }
 

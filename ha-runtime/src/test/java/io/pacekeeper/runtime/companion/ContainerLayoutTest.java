@@ -51,6 +51,21 @@ class ContainerLayoutTest {
     assertThat(new ContainerLayout(proc).endsWith(7)).isEqualTo(ends);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "4026531836, 4026531835, false",
+    "4026532201, 4026531835, true",
+    "4026531836, 4026532202, true"
+  })
+  void aContainerHasItsOwnProcessesOrCgroups(long pids, long cgroups, boolean contained)
+      throws IOException {
+    Path namespaces = Files.createDirectories(proc.resolve("self/ns"));
+    Files.createSymbolicLink(namespaces.resolve("pid"), Path.of("pid:[" + pids + "]"));
+    Files.createSymbolicLink(namespaces.resolve("cgroup"), Path.of("cgroup:[" + cgroups + "]"));
+
+    assertThat(new ContainerLayout(proc).hasOwnNamespace()).isEqualTo(contained);
+  }
+
   @Test
   void anInitDoesNotEndWithAJvmThatItHasAdopted() throws IOException {
     process(1, 0, "tini -- sleep infinity");
