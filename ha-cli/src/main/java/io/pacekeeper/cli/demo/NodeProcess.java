@@ -13,10 +13,9 @@ import java.util.regex.Pattern;
 
 /** A JVM of the demonstration: one node. */
 final class NodeProcess {
-  /** The class archive of pk fits the nodes too, if they have the same native access. */
+  /** The class archive of pk fits the nodes too, because they have the same native access. */
   private static final Pattern ARCHIVE_OPTION =
-      Pattern.compile(
-          "-XX:SharedArchiveFile=.*|-XX:\\+VerifySharedSpaces|--enable-native-access=.*");
+      Pattern.compile("-XX:SharedArchiveFile=.*|-XX:\\+VerifySharedSpaces");
 
   private final String node;
   private final Path log;
@@ -41,6 +40,7 @@ final class NodeProcess {
         .forEach(command::add);
     command.addAll(
         List.of(
+            "--enable-native-access=ALL-UNNAMED",
             "-Xmx64m",
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
