@@ -13,8 +13,9 @@ import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * A root folder with only a JRE, its libraries, and the application where Jib puts it. It runs the
- * commands of {@code without-shell.yaml} as {@code nobody}, and is read-only but for {@code /tmp}.
+ * A read-only root folder with only a JRE, its libraries, and the application where Jib puts it. It
+ * runs as {@code nobody}: either Jib's entry point with a pod's {@code /dev/shm}, or the commands of
+ * {@code without-shell.yaml} with a volume at {@code /tmp}.
  */
 final class BareImage {
   private static final Path RECIPE = Path.of("../ha-examples/kubernetes/without-shell.yaml");
@@ -23,7 +24,7 @@ final class BareImage {
   private static final String BUILD =
       """
       umask 022
-      mkdir -p init/bin init/script root/jre/bin root/app root/dev root/etc root/proc root/tmp
+      mkdir -p init/bin init/script root/jre/bin root/app root/dev/shm root/etc root/proc root/tmp
       mkdir -m 777 init/guard
       for name in cp sh sleep; do cp "$(command -v busybox)" init/bin/$name; done
       install -m 644 "$SCRIPT" init/script
@@ -49,16 +50,16 @@ final class BareImage {
       chmod -R a+rX .
       """;
 
-  /** Its arguments are the root folder, the volume and the command. */
+  /** Its arguments are the root folder, the volume, its place and the command. */
   private static final String ENTER =
       """
       root=$0 chroot=$(command -v chroot)
       mount --bind -o ro "$root" "$root"
       chmod 777 "$1"
-      mount --bind "$1" "$root/tmp"
+      mount --bind "$1" "$root$2"
       mount -t proc proc "$root/proc"
       for name in null random urandom; do mount --bind /dev/$name "$root/dev/$name"; done
-      shift
+      shift 2
       exec env -i PATH=/jre/bin "JAVA_TOOL_OPTIONS=$JAVA_TOOL_OPTIONS" "$chroot" --userspec=65534:65534 "$root" "$@"
       """;
 
@@ -89,10 +90,12 @@ final class BareImage {
     assertThat(built.status()).as(built.output()).isZero();
   }
 
-  List<String> command(Path volume) throws IOException {
+  List<String> command(Layout layout, Path volume) throws IOException {
+    boolean guarded = layout.has("pk-guard");
     return Stream.of(
             List.of("sh", "-ec", ENTER, folder.resolve("root").toString(), volume.toString()),
-            words("command:", 1),
+            List.of(guarded ? "/tmp" : "/dev/shm"),
+            guarded ? words("command:", 1) : List.<String>of(),
             words("# args:", 0))
         .flatMap(List::stream)
         .toList();

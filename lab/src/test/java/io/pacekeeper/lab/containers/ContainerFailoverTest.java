@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -63,6 +64,8 @@ class ContainerFailoverTest {
     SHORTER_GRACE(120, 145),
     PROOF(5, 100),
     KILL(15, 22),
+    /** Only the service is awaited. The row shows that nothing overlaps. */
+    END(0, 30),
     REPORT(0, 1);
 
     final Duration least;
@@ -98,6 +101,8 @@ class ContainerFailoverTest {
         new Row(store, Layout.RECIPE, Event.TERM, Wait.SHORTER_GRACE),
         new Row(store, Layout.PROCESS_1, Event.RESTART_5, Wait.PROOF),
         new Row(store, Layout.PROCESS_1, Event.RESTART_40, Wait.PROOF),
+        new Row(store, Layout.BARE, Event.RESTART_5, Wait.PROOF),
+        new Row(store, Layout.BARE, Event.PAUSE, Wait.END),
         new Row(store, Layout.RECIPE, Event.RESTART_5, Wait.PROOF),
         new Row(store, Layout.RECIPE, Event.RESTART_40, Wait.PROOF),
         new Row(store, Layout.GUARD, Event.PAUSE, Wait.KILL),
@@ -109,12 +114,23 @@ class ContainerFailoverTest {
         new Row(store, Layout.RECIPE, Event.CRASH, Wait.REPORT));
   }
 
+  /** The other pauses in each layout. The rows above have SIGSTOP. */
+  private static Stream<Row> pauses(String store) {
+    return Stream.of(Event.FREEZE, Event.SAFEPOINT, Event.FULL_HEAP)
+        .flatMap(event ->
+            Stream.of(Layout.PROCESS_1, Layout.INIT, Layout.GUARD)
+                .map(layout -> new Row(store, layout, event, Wait.END)));
+  }
+
   @TempDir Path folder;
 
   private final List<String> failures = new CopyOnWriteArrayList<>();
 
   /** Too many starts at once would cost the nodes their leases. */
   private final Semaphore starts = new Semaphore(3);
+
+  /** A JVM with a full heap keeps a processor busy. */
+  private final Semaphore fullHeaps = new Semaphore(1);
 
   /** Gets a permit from each row whose event is over. */
   private final Semaphore inflicted = new Semaphore(0);
@@ -123,6 +139,7 @@ class ContainerFailoverTest {
   @Timeout(value = 25, unit = TimeUnit.MINUTES)
   void eachLayoutFailsOverAsTheManualSays() throws Exception {
     Container.assumePossible();
+    Container.assumeFreezer();
     assumeThat(PostgresServer.installed()).as("PostgreSQL is installed").isTrue();
     assumeThat(Container.succeeds("command -v tini && box=$(command -v busybox) && ! ldd \"$box\""))
         .as("tini and a static busybox are in the PATH")
@@ -131,7 +148,8 @@ class ContainerFailoverTest {
         .as("java.io.tmpdir is a volume")
         .isNotEqualTo("overlay");
     List<Row> rows =
-        Stream.concat(rows("zookeeper"), rows("postgresql"))
+        Stream.of("zookeeper", "postgresql")
+            .flatMap(store -> Stream.concat(rows(store), pauses(store)))
             .filter(row -> CHOSEN.matcher(row.name()).find())
             .sorted(Comparator.comparing(Row::awaited))
             .toList();
@@ -159,13 +177,13 @@ class ContainerFailoverTest {
         Path own = folder.resolve(row.name());
         Path volume = Files.createDirectories(own.resolve("volume"));
         List<String> command =
-            row.layout() == Layout.RECIPE
-                ? image.command(volume)
+            row.layout() == Layout.RECIPE || row.layout() == Layout.BARE
+                ? image.command(row.layout(), volume)
                 : Container.command(row.layout(), volume);
         starts.acquire();
         trials.add(
             threads.submit(() -> {
-              try (Trial trial = new Trial(store, row.name(), command, own)) {
+              try (Trial trial = new Trial(Map.of("store", store, "cluster", row.name()), command, own)) {
                 run(row, trial);
               }
               return row;
@@ -180,18 +198,52 @@ class ContainerFailoverTest {
     assertThat(failures).isEmpty();
   }
 
+  @Test
+  void aContainerThatRestartsAloneWorksWithinTwoSecondsOfItsJoin() throws Exception {
+    Container.assumePossible();
+    assumeThat(PostgresServer.installed()).as("PostgreSQL is installed").isTrue();
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"));
+        PostgresServer postgres = new PostgresServer()) {
+      zooKeeper.start();
+      String database = postgres.newDatabase();
+      for (String store : List.of(zooKeeper.connectString(), postgres.url(database, database))) {
+        Path pod = Files.createTempDirectory(folder, "pod");
+        List<String> command = Container.command(Layout.PROCESS_1, pod);
+        try (Trial trial = new Trial(Map.of("store", store, "cluster", "shop"), command, pod)) {
+          trial.startAlone();
+          trial.inflict(Event.RESTART_5);
+          for (String word : List.of(ContainedShop.SERVICE, ContainedShop.JOB)) {
+            Duration time = trial.timeFromJoinUntil(word, ofSeconds(30));
+            System.out.println("RESULT " + word + " after_join_ms=" + time.toMillis());
+            assertThat(time).as(word).isLessThan(ofSeconds(2));
+          }
+        }
+      }
+    }
+  }
+
   private void run(Row row, Trial trial) throws IOException, InterruptedException {
     try {
       try {
         prepare(row.layout(), trial);
-        trial.inflict(row.event());
+        inflict(row.event(), trial);
       } finally {
         inflicted.release();
       }
-      check(row, trial.awaitJob(row.awaited().most.plusSeconds(10)), trial.logs());
+      check(row, trial);
     } catch (AssertionError | RuntimeException e) {
       failures.add(row.name() + ": " + e);
       System.out.println("FAILED " + row.name() + ": " + e + "\n" + trial.logs());
+    }
+  }
+
+  private void inflict(Event event, Trial trial) throws IOException, InterruptedException {
+    int permits = event == Event.FULL_HEAP ? 1 : 0;
+    fullHeaps.acquire(permits);
+    try {
+      trial.inflict(event);
+    } finally {
+      fullHeaps.release(permits);
     }
   }
 
@@ -199,41 +251,44 @@ class ContainerFailoverTest {
     try {
       NodeDetails shown = trial.prepare();
       assertThat(shown.guarded()).as("guarded: %s", shown).isEqualTo(layout.has("pk-guard"));
+      assertThat(shown.coverage().pauseCovered()).as("pause covered: %s", shown).isTrue();
       if (!layout.has("pk-guard")) {
         assertThat(List.of(String.valueOf(shown.unguarded()), trial.logs()))
             .allMatch(text -> text.contains("pk-guard"));
       }
       assertThat(trial.first().jvm().children())
           .as("companions")
-          .hasSize(layout == Layout.PROCESS_1 ? 0 : 1);
+          .hasSize(layout.command().isEmpty() ? 0 : 1);
     } finally {
       starts.release();
     }
   }
 
-  private static void check(Row row, Trial.Result result, String logs) {
+  private static void check(Row row, Trial trial) throws IOException, InterruptedException {
+    Duration timeout = row.awaited().most.plusSeconds(10);
+    Duration service = trial.timeUntil(ContainedShop.SERVICE, timeout);
+    Duration job = row.awaited() == Wait.END ? null : trial.timeUntil(ContainedShop.JOB, timeout);
     System.out.printf(
         Locale.ROOT,
-        "RESULT %s service_ms=%d job_ms=%d overlaps=%s%n",
+        "RESULT %s service_ms=%d job_ms=%s late_lines=%d exit=%d%n",
         row.name(),
-        result.service().toMillis(),
-        result.job().toMillis(),
-        result.overlaps());
-    assertThat(result.job()).as("the job").isBetween(row.awaited().least, row.awaited().most);
-    Duration service =
+        service.toMillis(),
+        job == null ? "-" : job.toMillis(),
+        trial.lateLines(),
+        trial.first().awaitEnd());
+    assertThat(trial.lateLines()).as("lines beside the successor").isZero();
+    if (job != null) {
+      assertThat(job).as("the job").isBetween(row.awaited().least, row.awaited().most);
+    }
+    Duration limit =
         switch (row.awaited()) {
-          case REPORT, KILL -> row.awaited().most;
+          case REPORT, KILL, END -> row.awaited().most;
           case SHORTER_GRACE -> ofSeconds(10);
           case GRACE, PROOF -> ofSeconds(row.event() == Event.TERM ? 60 : 30);
         };
-    assertThat(result.service()).as("the service").isLessThan(service);
-    if (row.layout() == Layout.PROCESS_1 && row.event() == Event.PAUSE) {
-      assertThat(logs).doesNotContain("has killed");
-    } else {
-      assertThat(result.overlaps()).as("overlaps its successor").isFalse();
-    }
+    assertThat(service).as("the service").isLessThan(limit);
     if (row.awaited() == Wait.SHORTER_GRACE) {
-      assertThat(logs).contains("it waits for the run of job report");
+      assertThat(trial.logs()).contains("it waits for the run of job report");
     }
   }
 }

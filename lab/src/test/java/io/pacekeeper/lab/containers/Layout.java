@@ -13,7 +13,9 @@ enum Layout {
   INIT_GUARD("tini", "pk-guard"),
   SHELL_GUARD("sh", "pk-guard"),
   GUARD_SHELL("pk-guard", "sh"),
-  /** See {@link BareImage}. */
+  /** Process 1 of a {@link BareImage}. */
+  BARE(),
+  /** The recipe that adds {@code pk-guard} to a {@link BareImage}. */
   RECIPE("pk-guard");
 
   static final Path SCRIPT = Path.of("../pk-guard").toAbsolutePath().normalize();
