@@ -1,6 +1,5 @@
-# Build it in a folder with your application in one jar, and with pk-guard from the source tree of Pacekeeper.
+# Build it in a folder with your application in one jar.
 FROM eclipse-temurin:25-jre
-COPY --chmod=755 pk-guard /usr/local/bin/
 COPY application.jar /
-# Unlike sh, bash hands on variables such as spring.profiles.active.
-ENTRYPOINT ["bash", "/usr/local/bin/pk-guard", "--", "java", "-jar", "/application.jar"]
+# Without the option, Java prints a warning when the node sets the kernel's timer.
+ENTRYPOINT ["java", "--enable-native-access=ALL-UNNAMED", "-jar", "/application.jar"]

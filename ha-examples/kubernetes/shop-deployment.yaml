@@ -41,7 +41,6 @@ spec:
       containers:
         - name: shop
           image: shop:1
-          # For the JVM, and about 60 MB for its companion.
           resources:
             requests:
               # Without a request, a busy host starves the pod, and its lease runs out. Raise it to what your application uses.
@@ -93,17 +92,12 @@ spec:
             - name: credentials
               mountPath: /etc/shop
               readOnly: true
-            # Outlives a killed container, so that the next one can prove its death.
-            - name: tmp
-              mountPath: /tmp
       volumes:
         # Optional only for PostgreSQL. A node does not start without the file that its variable names.
         - name: credentials
           secret:
             secretName: shop-credentials
             optional: true
-        - name: tmp
-          emptyDir: {}
 ---
 apiVersion: v1
 kind: Service

@@ -39,11 +39,10 @@ class EntryPointTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"../ha-examples/kubernetes/Dockerfile", "../docs/companion.md"})
-  void theEntryPointThatWeShowHandsItOn(Path file) throws Exception {
+  @Test
+  void theEntryPointThatWeShowHandsItOn() throws Exception {
     String line =
-        Files.readAllLines(file).stream()
+        Files.readAllLines(Path.of("../docs/companion.md")).stream()
             .filter(text -> text.startsWith(ENTRYPOINT))
             .findFirst()
             .orElseThrow();
