@@ -16,7 +16,6 @@ import io.pacekeeper.api.annotation.HaResource;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.jobs.HaJob;
-import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
 import io.pacekeeper.postgresql.PostgresNode;
 import io.pacekeeper.programs.ChildJvm;
@@ -49,7 +48,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * A service with a timer that schedules itself and with a job, on real JVMs with the defaults. All
  * JVMs append to one journal, so its lines are in the order of time. Each line names the stay of
- * the service, such as {@code node1/2}, for which the timer or the job works at that moment.
+ * the service, such as {@code node1/2}, for which the timer or the job works at that moment. Nodes
+ * called "old..." run the last release.
  */
 @Tag("thorough")
 @Timeout(600)
@@ -59,14 +59,8 @@ class WorkOfAServiceTest {
   private static final int BY_SIGTERM = 143;
   private static final String STOPPED = "stopped";
 
-  /** The release before refuses a job in the class of a service, but not in its interface. */
-  public interface Statements {
-    @HaJob(value = "statement", fixedDelay = "500ms")
-    void write(JobRun run) throws InterruptedException;
-  }
-
   @HaResource("ledger")
-  public static final class Ledger implements Statements {
+  public static final class Ledger {
     private final String node;
     private final Path journal;
     private final AtomicInteger stays = new AtomicInteger();
@@ -98,7 +92,7 @@ class WorkOfAServiceTest {
       var _ = timer.schedule(Duration.ZERO, new FutureTask<>(batch));
     }
 
-    @Override
+    @HaJob(value = "statement", fixedDelay = "500ms")
     public void write(JobRun run) throws InterruptedException {
       work("job " + stay, run.activation().timer());
     }
@@ -114,10 +108,7 @@ class WorkOfAServiceTest {
       }
     }
 
-    /**
-     * The arguments are the store, the node, which is "old..." in the release before, and the
-     * journal.
-     */
+    /** The arguments are the store, the node, and the journal. */
     public static void main(String[] arguments) {
       String store = arguments[0];
       Ledger ledger = new Ledger(arguments[1], Path.of(arguments[2]));
@@ -125,9 +116,6 @@ class WorkOfAServiceTest {
           store.startsWith("jdbc:") ? PostgresNode.builder(store) : ZooKeeperNode.builder(store);
       builder.cluster("shop").node(ledger.node).resource(ledger);
       builder.application("shop", ledger.node.startsWith("raised") ? 2 : 1);
-      if (ledger.node.startsWith("old")) {
-        Job.annotated(ledger).forEach(builder::resource);
-      }
       try (HaNode node = builder.join()) {
         System.out.println("it is ready");
         Thread commands =
@@ -201,7 +189,7 @@ class WorkOfAServiceTest {
   }
 
   @Test
-  void theJobJoinsItsServiceInARollingUpgradeAndGoesOnAfterTheWayBack() throws Exception {
+  void theJobStaysWithItsServiceInARollingUpgradeAndOnTheWayBack() throws Exception {
     try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
       server.start();
       String store = server.connectString();
@@ -213,14 +201,13 @@ class WorkOfAServiceTest {
       start(store, "new2");
       terminate("old1");
       awaitWorkOn("new");
-      Files.writeString(journal(), "");
-      awaitWorkOn("new");
-      assertThat(stays()).hasSize(1);
 
       start(store, "old2");
       terminate("new1");
       terminate("new2");
       awaitWorkOn("old2");
+
+      assertThat(stays()).doesNotContain(STOPPED).doesNotHaveDuplicates();
     }
   }
 
