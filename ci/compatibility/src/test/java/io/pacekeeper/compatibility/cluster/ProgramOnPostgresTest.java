@@ -36,7 +36,7 @@ class ProgramOnPostgresTest {
   void theProgramRunsInAnEmptyDatabase(String method) throws Exception {
     String name = server.newDatabase();
 
-    Class.forName("com.example.release0100.Database")
+    Class.forName("com.example.release0110.Database")
         .getMethod(method, String.class)
         .invoke(null, server.url(name, name));
   }
