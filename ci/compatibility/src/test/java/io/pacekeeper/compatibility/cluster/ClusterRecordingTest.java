@@ -370,6 +370,38 @@ class ClusterRecordingTest {
     }
   }
 
+  /** ZooKeeper restarts with an empty folder, and the running node creates the cluster again. */
+  @Test
+  void recordsAClusterWhoseStoreWasWiped() throws Exception {
+    Path data = folder.resolve("zookeeper");
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(data, Ports.reserve())) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      try (HaNode node = withACache(servers, "node1").join()) {
+        assertThat(node.awaitActive("cache", TIMEOUT)).isTrue();
+        zooKeeper.stop();
+        FileSystemUtils.deleteRecursively(data);
+        zooKeeper.start();
+        await().atMost(TIMEOUT).until(() -> !node.isActive("cache"));
+        assertThat(node.awaitActive("cache", TIMEOUT.multipliedBy(2))).isTrue();
+        saveWhenStored("\"wiped\":", servers, TroubledStoredClusterTest.WIPED);
+      }
+    }
+  }
+
+  @Test
+  void recordsTheJobOfAPrimaryAndThePauseOfADroppedService() throws Exception {
+    try (EmbeddedZooKeeper zooKeeper = new EmbeddedZooKeeper(folder.resolve("zookeeper"))) {
+      zooKeeper.start();
+      String servers = zooKeeper.connectString();
+      Files.write(
+          Release.recorded(StoredRegistryTest.FILE),
+          Registry.record(
+              () -> Shop.plainNode(servers, Shop.CHROOT, Registry.NODE),
+              () -> documentsAtRest(servers)));
+    }
+  }
+
   /** A service and a primary have each failed three times on node1, and node2 has taken over. */
   @Test
   void recordsServicesThatHaveLeftTheirSickNode() throws Exception {

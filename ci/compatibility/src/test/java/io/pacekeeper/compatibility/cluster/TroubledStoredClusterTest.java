@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * confirmed} were recorded after the store had lost commits: while a job waits for a lost run, and
  * after an administrator has confirmed that it has stopped. In {@code sick}, a service and a
  * primary have failed three times on a node. In {@code switching}, a fencing was withdrawn while
- * its device is still being called. In {@code halted}, a failed stop has halted a node.
+ * its device is still being called. In {@code halted}, a failed stop has halted a node. In {@code
+ * wiped}, a running node has created the cluster again in an empty ZooKeeper.
  */
 class TroubledStoredClusterTest {
   static final String FILE = "troubled-documents.txt";
@@ -32,6 +33,7 @@ class TroubledStoredClusterTest {
   static final String SICK_HISTORY = "sick-history.json";
   static final String SWITCHING = "switching-documents.txt";
   static final String HALTED = "halted-documents.txt";
+  static final String WIPED = "wiped-documents.txt";
 
   /** The fields of {@link #HALTED} that no release before 0.9.0 stores. */
   static final List<String> HALTED_FIELDS =
@@ -105,6 +107,13 @@ class TroubledStoredClusterTest {
   void aHaltAndASplitRebootAreUnderstood(Release release, @TempDir Path folder) throws Exception {
     assertThat(release.text(HALTED)).contains(HALTED_FIELDS);
     assertThatNoFieldIsLost(release.lines(HALTED), folder);
+  }
+
+  @ParameterizedTest
+  @EnumSource(from = "V0_11_0")
+  void aWipeAndItsLargeTokensAreUnderstood(Release release, @TempDir Path folder) throws Exception {
+    assertThat(release.text(WIPED)).contains("\"wiped\":");
+    assertThatNoFieldIsLost(release.lines(WIPED), folder);
   }
 
   private static void assertThatNoFieldIsLost(List<String> documents, Path folder)
