@@ -14,8 +14,8 @@ import org.yaml.snakeyaml.Yaml;
 
 /**
  * A read-only root folder with only a JRE, its libraries, and the application where Jib puts it. It
- * runs as {@code nobody}: either Jib's entry point with a pod's {@code /dev/shm}, or the commands of
- * {@code without-shell.yaml} with a volume at {@code /tmp}.
+ * runs as {@code nobody}: either Jib's entry point with a pod's {@code /dev/shm}, or the commands
+ * of {@code without-shell.yaml} with a volume at {@code /tmp}.
  */
 final class BareImage {
   private static final Path RECIPE = Path.of("../ha-examples/kubernetes/without-shell.yaml");

@@ -183,7 +183,8 @@ class ContainerFailoverTest {
         starts.acquire();
         trials.add(
             threads.submit(() -> {
-              try (Trial trial = new Trial(Map.of("store", store, "cluster", row.name()), command, own)) {
+              try (Trial trial =
+                  new Trial(Map.of("store", store, "cluster", row.name()), command, own)) {
                 run(row, trial);
               }
               return row;

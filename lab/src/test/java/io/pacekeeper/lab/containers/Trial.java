@@ -72,8 +72,7 @@ final class Trial implements AutoCloseable {
     NodeBuilder<?> builder = ContainedShop.builder(settings::get).node("two");
     builder.companion(Companion.OFF).shutdownHook(false);
     standby = ContainedShop.join(builder, settings::get, this::noteStandby);
-    NodeDetails details =
-        within(ofMinutes(2)).until(this::details, one -> one.coverage() != null);
+    NodeDetails details = within(ofMinutes(2)).until(this::details, one -> one.coverage() != null);
     assertThat(standbyLines).containsOnlyKeys(ContainedShop.JOINED);
     return details;
   }
@@ -81,7 +80,8 @@ final class Trial implements AutoCloseable {
   /** Starts only the node in the container, and waits until it works. */
   void startAlone() throws IOException {
     Container first = start();
-    String word = "service".equals(settings.get("only")) ? ContainedShop.SERVICE : ContainedShop.RUN;
+    String word =
+        "service".equals(settings.get("only")) ? ContainedShop.SERVICE : ContainedShop.RUN;
     within(ofMinutes(3)).failFast(first::hasEnded).until(() -> count(word) > 0);
   }
 
@@ -164,7 +164,8 @@ final class Trial implements AutoCloseable {
 
   /**
    * Returns how many lines the first container's service and run have written after the standby had
-   * taken them over. The JVM is not asked, because it may be paused between its clock and its write.
+   * taken them over. The JVM is not asked, because it may be paused between its clock and its
+   * write.
    */
   long lateLines() throws IOException {
     return lateLines(ContainedShop.SERVICE, ContainedShop.SERVICE)
