@@ -22,7 +22,21 @@ import org.junit.jupiter.api.Test;
  *
  * <p>The test knows only what the services did and what was done to the cluster. It allows 15 s
  * beyond the documented times. {@code Exemption} names the exceptions that it accepts, and the
- * output says how many histories needed each.
+ * output says how many histories needed each. The product has these exceptions:
+ *
+ * <ul>
+ *   <li>If two JVMs have died during a service's start, it starts after its node's other services,
+ *       and their retries wait for it. {@code pk resource cleanup} ends this.
+ *   <li>A service that starts after a clone restarts when that clone first tries to start on its
+ *       node. If both are clones without {@code interleave}, a start on any node does that.
+ *   <li>A shard stays in a node's queue even if the starts ahead of it fail.
+ *   <li>If more than {@code operationThreads} monitors are due, each waits up to one timeout for
+ *       each batch ahead of it.
+ *   <li>A service waits for a job's run if it needs that job's capacity, must avoid the job, or is
+ *       ordered between two running jobs.
+ *   <li>If a JVM dies just after an outage of the store, services can start too early, and then
+ *       restart in order.
+ * </ul>
  */
 @Tag("slow")
 class NeighboursTest {
