@@ -115,7 +115,7 @@ class SmallExamplesTest {
       write(file + "pom.xml", "");
     }
     write("bin/mvn", "#!/bin/sh\necho built");
-    write("bin/java", "#!/bin/sh\nshift 2; printf '[%s]' \"$@\"");
+    write("bin/java", "#!/bin/sh\nshift 3; printf '[%s]' \"$@\"");
     ProcessBuilder till = new ProcessBuilder(script.toString(), "Till", "one", "two words");
     till.environment().put("JAVA_HOME", folder.toString());
     till.environment().put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));

@@ -82,6 +82,7 @@ class EveryInputTest {
           new Input.ResourceRemoved("mail"),
           new Input.EligibilityChanged(null),
           new Input.CompanionChanged(""),
+          new Input.PauseCoverChanged(""),
           new Input.ProcessesEnded(Set.of("earlier")),
           new Input.LeaveRequested("the application ends"),
           new Input.Measured(1, 2),
