@@ -34,6 +34,9 @@ spec:
           # With Jib, add your jvmFlags to these:
           # args: [java, -cp, "@/app/jib-classpath-file", "@/app/jib-main-class-file"]
           env:
+            # Without the option, Java prints a warning when the node sets the kernel's timer.
+            - name: JDK_JAVA_OPTIONS
+              value: --enable-native-access=ALL-UNNAMED
             # The percentage of the memory limit that a buildpack leaves for the companion.
             - name: BPL_JVM_HEAD_ROOM
               value: "10"
