@@ -214,10 +214,11 @@ final class StatusText {
       return ", companion starting";
     }
     Coverage coverage = details.coverage();
-    // Without a companion, a failover may only be slower. That needs no capitals.
+    // A slower failover that the team has chosen needs no capitals.
     boolean harmless =
         coverage != null
-            && Boolean.TRUE.equals(coverage.pauseCovered())
+            && StoredText.isUnguardedByChoice(details.unguarded())
+            && coverage.pauseCovered()
             && coverage.crashFailoverMillis() != null;
     String not = harmless ? ", not guarded (" : ", NOT guarded (";
     return (guarded ? ", guarded" : not + details.unguarded() + ")")
@@ -225,11 +226,9 @@ final class StatusText {
   }
 
   private static String pause(Coverage coverage) {
-    Boolean covered = coverage.pauseCovered();
-    if (covered == null) {
-      return "";
-    }
-    return covered ? ", pause covered" : ", pause NOT covered (" + coverage.uncovered() + ")";
+    return coverage.pauseCovered()
+        ? ", pause covered"
+        : ", pause NOT covered (" + coverage.uncovered() + ")";
   }
 
   private static String crash(Coverage coverage) {

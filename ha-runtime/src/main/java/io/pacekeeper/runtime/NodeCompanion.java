@@ -3,6 +3,7 @@ package io.pacekeeper.runtime;
 import io.pacekeeper.api.ClusterStatus.NodeDetails;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.companion.CompanionLaunch;
 import io.pacekeeper.runtime.companion.CompanionProcess;
@@ -56,7 +57,7 @@ final class NodeCompanion {
     warnOfLostVariables(settings);
     boolean required = settings.companion() == Companion.REQUIRED;
     if (settings.companion() == Companion.OFF) {
-      return new NodeCompanion(settings, null, "companions are turned off", "");
+      return new NodeCompanion(settings, null, StoredText.COMPANIONS_OFF, "");
     }
     try {
       CompanionLaunch launch = settings.companions().get();
@@ -76,11 +77,15 @@ final class NodeCompanion {
                   ? launch
                   : launch.withAgents(settings.node(), settings.agentFolder()),
               timeouts(settings),
-              listener(required, layout, mailbox, works));
+              listener(required, !layout.isEmpty(), mailbox, works));
       return new NodeCompanion(settings, process, NodeDetails.COMPANION_STARTING, layout);
     } catch (HaException e) {
       String lack = String.valueOf(e.getMessage());
-      return new NodeCompanion(settings, null, "it has no companion: " + lack, lack);
+      String unguarded =
+          ContainerLayout.isProcessOne()
+              ? StoredText.PLAIN_CONTAINER
+              : "it has no companion: " + lack;
+      return new NodeCompanion(settings, null, unguarded, lack);
     }
   }
 
@@ -104,10 +109,13 @@ final class NodeCompanion {
   /**
    * Returns the listener that tells the node of its companion.
    *
-   * @param layout why even a working companion could not report a crash; empty if it could
+   * @param plainContainer whether even a working companion ends before it can report a crash
    */
   static OuterWatchdog.Listener listener(
-      boolean required, String layout, Consumer<? super Input> mailbox, Consumer<Boolean> works) {
+      boolean required,
+      boolean plainContainer,
+      Consumer<? super Input> mailbox,
+      Consumer<Boolean> works) {
     return new OuterWatchdog.Listener() {
       private boolean starting = true;
 
@@ -118,8 +126,9 @@ final class NodeCompanion {
           return; // The node has said so from the beginning.
         }
         // The node stays eligible, because such a companion still kills a paused JVM.
-        String why = reason.isEmpty() ? layout : reason;
-        mailbox.accept(new Input.CompanionChanged(why.isEmpty() ? "" : CANNOT_REPORT + why));
+        String ifWorking = plainContainer ? StoredText.PLAIN_CONTAINER : "";
+        mailbox.accept(
+            new Input.CompanionChanged(reason.isEmpty() ? ifWorking : CANNOT_REPORT + reason));
       }
 
       @Override
@@ -137,6 +146,7 @@ final class NodeCompanion {
 
       @Override
       public void doesNotGuard() {
+        works.accept(false); // One that hangs as it starts is not lost yet.
         mailbox.accept(new Input.CompanionChanged(NOT_YET));
         if (required) {
           mailbox.accept(new Input.EligibilityChanged(WITHOUT));
@@ -165,28 +175,29 @@ final class NodeCompanion {
   }
 
   /**
-   * Starts the companion, and logs what the node lacks.
-   *
-   * @param safeWithout whether the node would need a companion only for a quicker failover
+   * Starts the companion, and logs what the node lacks. With the timer, a plain container is only
+   * slower after a crash, unless it runs external agents.
    */
-  void begin(boolean safeWithout) {
-    if (!lack.isEmpty()) {
-      logLack(safeWithout);
+  void begin(boolean hasTimer, boolean runsAgents) {
+    boolean plainContainer = ContainerLayout.isProcessOne() || (process != null && !lack.isEmpty());
+    boolean safe = hasTimer && plainContainer;
+    if (safe) {
+      LOG.info(
+          "cluster={} node={} ends with exit status {} if it is paused past its lease. After a crash, its services by default wait until its container is back or its lease has ended; with pk-guard and a companion, they would fail over at once",
+          settings.cluster(),
+          settings.node(),
+          KernelTimer.exitStatus());
+    }
+    if (!lack.isEmpty() && (!safe || runsAgents)) {
+      warnOfLack();
     }
     if (process != null) {
       process.start();
     }
   }
 
-  private void logLack(boolean safeWithout) {
-    boolean endsWithContainer = process != null || ContainerLayout.isProcessOne();
-    if (safeWithout && endsWithContainer) {
-      LOG.info(
-          "cluster={} node={} ends with exit status {} if it is paused past its lease. After a crash, its services wait until its container is back or its lease has ended; under pk-guard they would fail over at once",
-          settings.cluster(),
-          settings.node(),
-          KernelTimer.exitStatus());
-    } else if (process != null) {
+  private void warnOfLack() {
+    if (process != null) {
       LOG.warn(
           "cluster={} node={} is not guarded, because {}{}",
           settings.cluster(),

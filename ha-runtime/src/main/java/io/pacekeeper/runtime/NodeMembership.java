@@ -210,7 +210,7 @@ final class NodeMembership extends AbstractMembership {
       loop.post(new Input.Standalone());
     }
     boolean hasTimer = pauses.update(companion.outerWatchdog() != null);
-    companion.begin(hasTimer && !runsAgents);
+    companion.begin(hasTimer, runsAgents);
     if (leavesProof()) {
       loop.post(new Input.ProcessesEnded(proofs.exchange()));
     }

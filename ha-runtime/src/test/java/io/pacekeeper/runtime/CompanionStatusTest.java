@@ -13,19 +13,31 @@ import org.junit.jupiter.api.Test;
 class CompanionStatusTest {
   private final List<Input> told = new ArrayList<>();
   private final OuterWatchdog.Listener companion =
-      NodeCompanion.listener(false, "", told::add, _ -> {});
+      NodeCompanion.listener(false, false, told::add, _ -> {});
 
   @Test
   void aCompanionThatEndsWithItsJvmDoesNotGuardButLetsServicesRun() {
-    OuterWatchdog.Listener required = NodeCompanion.listener(true, "it ends", told::add, _ -> {});
+    OuterWatchdog.Listener required = NodeCompanion.listener(true, true, told::add, _ -> {});
 
     required.obstacleChanged("");
     required.guards();
 
     assertThat(told)
         .containsExactly(
-            new Input.CompanionChanged("its companion cannot report a crash: it ends"),
+            new Input.CompanionChanged("its container has no pk-guard"),
             new Input.EligibilityChanged(null));
+  }
+
+  @Test
+  void theNodeHearsThatItHasNoCompanionIfThatEndsOrNeverStarts() {
+    List<Boolean> works = new ArrayList<>();
+    OuterWatchdog.Listener listener = NodeCompanion.listener(false, false, told::add, works::add);
+
+    listener.doesNotGuard();
+    listener.guards();
+    listener.lost();
+
+    assertThat(works).containsExactly(false, true, false);
   }
 
   @Test

@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which nodes set the kernel's timer, and what they say about it. Each is in a JVM of its own. */
 @Tag("slow")
@@ -89,15 +91,16 @@ class PauseCoverTest {
     assertThat(run(guarded, DENIED, "companion")).contains(OUR_WARNING, ", guarded" + NOT_COVERED);
   }
 
-  @Test
-  void processOneSaysOnceWhatItsExitStatusMeansAndWarnsOfNothing() throws Exception {
-    String output = run(TimedJvms.container(), ENABLED, "companion");
+  @ParameterizedTest
+  @ValueSource(strings = {"companion", "off"})
+  void processOneSaysOnceWhatItsExitStatusMeansAndWarnsOfNothing(String how) throws Exception {
+    String output = run(TimedJvms.container(), ENABLED, how);
 
-    assertThat(output).contains("timers: 8", COVERED).doesNotContain("WARN");
+    assertThat(output).contains("timers: 8", ", not guarded (", COVERED).doesNotContain("WARN");
     assertThat(output.lines().filter(line -> line.contains("exit status 47")))
         .singleElement()
         .asString()
-        .contains("INFO", "under pk-guard they would fail over at once");
+        .contains("INFO", "with pk-guard and a companion, they would fail over at once");
   }
 
   @Test
@@ -138,7 +141,7 @@ class PauseCoverTest {
       }
       try (FakeStore store = new FakeStore();
           HaNode node = builder(store, how).join()) {
-        awaitDetails(node, details -> details.coverage() != null);
+        awaitDetails(node, details -> how.equals("clock") || details.coverage() != null);
         if (how.equals("lost")) {
           ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
           awaitDetails(node, details -> Boolean.FALSE.equals(details.guarded()));

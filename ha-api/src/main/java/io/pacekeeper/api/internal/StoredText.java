@@ -1,6 +1,7 @@
 package io.pacekeeper.api.internal;
 
 import io.pacekeeper.api.Operation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Words that nodes store, and by which the status tells what they wait for. Other releases write
@@ -46,7 +47,18 @@ public final class StoredText {
   /** Ends the history entry of a move or switchover that was withdrawn. */
   public static final String TAKEN_BACK = ": taken back";
 
+  /** Why a node with {@code Companion.OFF} is not guarded. */
+  public static final String COMPANIONS_OFF = "companions are turned off";
+
+  /** Why a node is not guarded whose container ends with its JVM. */
+  public static final String PLAIN_CONTAINER = "its container has no pk-guard";
+
   private StoredText() {}
+
+  /** Returns whether a node is not guarded because it was set up so, and not because of a fault. */
+  public static boolean isUnguardedByChoice(@Nullable String unguarded) {
+    return COMPANIONS_OFF.equals(unguarded) || PLAIN_CONTAINER.equals(unguarded);
+  }
 
   /** Returns the text of the history entry for banning a resource from a node. */
   public static String ban(String resource, String node) {

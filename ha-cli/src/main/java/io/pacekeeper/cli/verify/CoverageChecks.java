@@ -5,9 +5,9 @@ import static io.pacekeeper.cli.verify.Finding.problem;
 import static io.pacekeeper.cli.verify.Finding.unchecked;
 
 import io.pacekeeper.api.ClusterStatus.Coverage;
-import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.ClusterStatus.NodeDetails;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.core.status.ClusterView;
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,37 +25,37 @@ final class CoverageChecks {
     Coverage coverage = view.coverage(member.name(), member.document());
     return Stream.concat(
             Stream.of(companion(member.document().unguarded(), coverage)),
-            Stream.ofNullable(member.document().uncovered()).map(CoverageChecks::pause))
+            Stream.ofNullable(coverage).map(CoverageChecks::pause))
         .map(finding -> finding.about(member.name()))
         .toList();
   }
 
-  /** A node whose pause is covered needs a companion only if its lease proves nothing. */
+  /** A node may do without a companion if its pause is covered, and its lease is proof enough. */
   private static Finding companion(@Nullable String unguarded, @Nullable Coverage coverage) {
     if (unguarded == null) {
       return unchecked(COMPANIONS, "the node does not say whether it has one", "upgrade the node");
-    } else if (coverage == null) {
+    } else if (unguarded.equals(NodeDetails.COMPANION_STARTING)) {
       return unchecked(COMPANIONS, unguarded, "run pk verify again in a few seconds");
     } else if (unguarded.isEmpty()) {
       return ok(COMPANIONS, "guarded");
     }
-    Long millis = coverage.crashFailoverMillis();
-    if (millis == null) {
+    String slow = "a crash is noticed only when the node is back or its lease ends, because ";
+    if (coverage == null) {
+      return problem(COMPANIONS, slow + unguarded, GET_COMPANION);
+    } else if (coverage.crashFailoverMillis() == null) {
       return problem(
           COMPANIONS,
           "after a crash, the failover waits until the death is confirmed, because " + unguarded,
           GET_COMPANION);
     }
-    String slow =
-        "a crash is noticed only when the node is back or its lease ends, within %s, because %s"
-            .formatted(Durations.format(Duration.ofMillis(millis)), unguarded);
-    return Boolean.TRUE.equals(coverage.pauseCovered())
-        ? ok(COMPANIONS, slow)
-        : problem(COMPANIONS, slow, GET_COMPANION);
+    return coverage.pauseCovered() && StoredText.isUnguardedByChoice(unguarded)
+        ? ok(COMPANIONS, slow + unguarded)
+        : problem(COMPANIONS, slow + unguarded, GET_COMPANION);
   }
 
-  private static Finding pause(String uncovered) {
-    return uncovered.isEmpty()
+  private static Finding pause(Coverage coverage) {
+    String uncovered = coverage.uncovered();
+    return uncovered == null
         ? ok(PAUSES, "a JVM that is paused past its lease is ended")
         : problem(
             PAUSES,

@@ -19,6 +19,7 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -85,9 +86,16 @@ class ClusterChecksTest {
             tuple("off", OK),
             tuple("old", UNCHECKED),
             tuple("young", UNCHECKED));
-    assertThat(findings("companions").get(1).text())
-        .endsWith("within 22s, because companions are turned off");
-    assertResults("pauses").allMatch(found -> found.toList().contains(OK)).hasSize(4);
+    assertThat(findings("companions").get(1).text()).endsWith("because companions are turned off");
+    assertResults("pauses").containsExactly(tuple("guarded", OK), tuple("off", OK));
+  }
+
+  @Test
+  void aPlainContainerIsFineButACompanionThatFailsIsNot() {
+    node("broken").unguarded = "its companion cannot report a crash: its login is refused";
+    node("plain").unguarded = StoredText.PLAIN_CONTAINER;
+
+    assertResults("companions").containsExactly(tuple("broken", PROBLEM), tuple("plain", OK));
   }
 
   @Test
@@ -102,7 +110,7 @@ class ClusterChecksTest {
   @Test
   void aNodeThatLacksItsTimerIsAProblemWithItsOwnRemedy() {
     Node node = node("denied");
-    node.unguarded = "it is process 1";
+    node.unguarded = StoredText.PLAIN_CONTAINER;
     node.uncovered = "native access is denied: allow it";
 
     assertThat(only("pauses").result()).isEqualTo(PROBLEM);
@@ -113,7 +121,7 @@ class ClusterChecksTest {
   @Test
   void aNodeOfTheLastReleaseStillNeedsACompanion() {
     Node node = node("old");
-    node.unguarded = "it is process 1";
+    node.unguarded = StoredText.COMPANIONS_OFF;
     node.uncovered = null;
 
     assertThat(only("companions").result()).isEqualTo(PROBLEM);

@@ -74,7 +74,8 @@ class VerifyCommandTest {
         assertThat(results)
             .contains(
                 "servers problem",
-                "companions problem",
+                "companions ok",
+                "pauses ok",
                 "monitors problem",
                 "connections unchecked",
                 "session-timeout ok",

@@ -175,7 +175,7 @@ public final class ClusterView {
     return shown.get().status();
   }
 
-  /** Returns a member's part of the status alone, or null while its companion starts. */
+  /** Returns a member's coverage as in the status, without computing the rest of that. */
   public ClusterStatus.@Nullable Coverage coverage(String node, MemberDocument member) {
     return NodeCoverage.of(node, member, documents);
   }

@@ -13,11 +13,15 @@ import org.jspecify.annotations.Nullable;
 final class NodeCoverage {
   private NodeCoverage() {}
 
-  /** Returns null while it is not known whether the member's companion works. */
+  /** Returns null if the member does not say, or does not know yet whether its companion works. */
   static @Nullable Coverage of(String node, MemberDocument member, DocumentSet documents) {
     LeaseDocument lease = documents.get(DocumentKey.lease(node), LeaseDocument.class);
     String unguarded = member.unguarded();
-    if (lease == null || unguarded == null || unguarded.equals(NodeDetails.COMPANION_STARTING)) {
+    String uncovered = member.uncovered();
+    if (lease == null
+        || unguarded == null
+        || uncovered == null
+        || unguarded.equals(NodeDetails.COMPANION_STARTING)) {
       return null;
     }
     Long crashMillis = null;
@@ -26,11 +30,7 @@ final class NodeCoverage {
     } else if (isLeaseEnough(node, documents)) {
       crashMillis = lease.length().plus(lease.margin()).toMillis();
     }
-    String uncovered = member.uncovered();
-    return new Coverage(
-        uncovered == null ? null : uncovered.isEmpty(),
-        uncovered == null || uncovered.isEmpty() ? null : uncovered,
-        crashMillis);
+    return new Coverage(uncovered.isEmpty(), uncovered.isEmpty() ? null : uncovered, crashMillis);
   }
 
   private static boolean isLeaseEnough(String node, DocumentSet documents) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.api.ClusterStatus.Coverage;
 import io.pacekeeper.api.ClusterStatus.NodeDetails;
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** The status says for each node whether a pause is covered, and how soon a crash fails over. */
 class NodeCoverageTest {
-  private static final String PROCESS_ONE = "it is process 1";
+  private static final String PLAIN = StoredText.PLAIN_CONTAINER;
 
   private final SampleDocuments documents = SampleDocuments.of("ledger").withNode("node1");
 
@@ -32,28 +33,37 @@ class NodeCoverageTest {
 
   @Test
   void withTheTimerAloneACrashWaitsForTheLeaseAndItsMargin() {
-    member(PROCESS_ONE, "");
+    member(PLAIN, "");
 
     assertThat(coverage()).isEqualTo(new Coverage(true, null, 22_000L));
     assertThat(text())
-        .contains(", not guarded (it is process 1), pause covered, crash fails over within 22s,");
+        .contains(
+            ", not guarded (its container has no pk-guard), pause covered, crash fails over within 22s,");
   }
 
   @Test
   void aNodeThatLacksItsTimerSaysWhy() {
-    member(PROCESS_ONE, "native access is denied");
+    member(PLAIN, "native access is denied");
 
     assertThat(coverage()).isEqualTo(new Coverage(false, "native access is denied", 22_000L));
     assertThat(text())
-        .contains(", NOT guarded (it is process 1), pause NOT covered (native access is denied),");
+        .contains(
+            ", NOT guarded (its container has no pk-guard), pause NOT covered (native access is denied),");
   }
 
   @Test
-  void aNodeOfTheLastReleaseDoesNotSayWhetherAPauseIsCovered() {
-    member(PROCESS_ONE, null);
+  void aCompanionThatFailsStandsOutEvenIfThePauseIsCovered() {
+    member("its login is refused", "");
 
-    assertThat(coverage()).isEqualTo(new Coverage(null, null, 22_000L));
-    assertThat(text()).contains(", NOT guarded (it is process 1), crash fails over within 22s,");
+    assertThat(text()).contains(", NOT guarded (its login is refused), pause covered,");
+  }
+
+  @Test
+  void nothingIsClaimedForAStandaloneNodeOrOneOfTheLastRelease() {
+    member(StoredText.COMPANIONS_OFF, null);
+
+    assertThat(coverage()).isNull();
+    assertThat(text()).contains(", NOT guarded (companions are turned off), incarnation");
   }
 
   @Test
@@ -65,7 +75,7 @@ class NodeCoverageTest {
 
   @Test
   void theEndOfTheLeaseIsNotEnoughIfTheClusterWantsAConfirmation() {
-    member(PROCESS_ONE, "");
+    member(PLAIN, "");
     ConfigDocument config = documents.view().document(DocumentKey.CONFIG, ConfigDocument.class);
     documents.with(
         DocumentKey.CONFIG,
@@ -77,7 +87,7 @@ class NodeCoverageTest {
 
   @Test
   void theEndOfTheLeaseIsNotEnoughForExternalAgents() {
-    member(PROCESS_ONE, "");
+    member(PLAIN, "");
     documents.with(
         DocumentKey.report("node1"),
         SampleDocuments.report("node1", CONSUMED, Map.of())

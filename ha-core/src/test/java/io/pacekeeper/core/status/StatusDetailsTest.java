@@ -46,9 +46,9 @@ class StatusDetailsTest {
 
     assertThat(documents.view().status().toText())
         .contains(
-            "* node1  online  host-node1 pid 4242, guarded, crash fails over at once, incarnation i-node1\n",
+            "* node1  online  host-node1 pid 4242, guarded, incarnation i-node1\n",
             "* node2  online  host-node2 pid 4242, NOT guarded (companions are turned off),"
-                + " crash fails over within 22s, incarnation i-node2\n");
+                + " incarnation i-node2\n");
     assertThat(node(documents, "node1").details().since()).isEqualTo(plain.joined());
     assertThat(node(documents, "node1").details().session()).isEqualTo("0x0");
   }

@@ -123,7 +123,7 @@ function coverage(node) {
   const { pauseCovered, uncovered, crashFailoverMillis: millis } = node.coverage;
   const crash = millis === null ? text('crash.confirmed') : millis ? text('crash.lease', millis / 1000) : text('crash.atOnce');
   return [
-    pauseCovered !== null && el('p', pauseCovered ? text('pause.covered') : text('pause.uncovered', uncovered)),
+    el('p', pauseCovered ? text('pause.covered') : text('pause.uncovered', uncovered)),
     el('p', crash, node.unguarded && ` ${text('crash.unreported', node.unguarded)}`),
   ];
 }

@@ -89,7 +89,7 @@ class BrowserTest {
     browser.sees(
         "#details",
         "A pause is covered",
-        "A crash fails over within 22 s.",
+        "its services fail over within 22 s.",
         "because companions are turned off");
   }
 

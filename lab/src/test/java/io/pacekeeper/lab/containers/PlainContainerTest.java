@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import io.pacekeeper.lab.containers.Trial.Event;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,8 +69,8 @@ class PlainContainerTest {
 
       trial.inflict(Event.RESTART_5);
 
-      Duration timeout = ofSeconds(30);
-      assertThat(trial.timeFromJoinUntil(ContainedShop.JOB, timeout)).isLessThan(timeout);
+      assertThat(trial.timeFromJoinUntil(ContainedShop.JOB, ofSeconds(60)))
+          .isLessThan(ofSeconds(15));
       assertThat(trial.logs()).doesNotContain("no proof", "waits to join");
     }
   }
