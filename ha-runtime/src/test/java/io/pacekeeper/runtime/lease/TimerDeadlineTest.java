@@ -97,7 +97,7 @@ class TimerDeadlineTest {
 
   @Test
   void itFollowsTheGracePeriodOfARunInBothDirections() {
-    renew(true, Duration.ofSeconds(600).toNanos());
+    renew(true, Duration.ofMinutes(10).toNanos());
     assertThat(timer.deadline).isEqualTo(clock.in(619_875));
 
     renew(true, Duration.ofSeconds(70).toNanos());
