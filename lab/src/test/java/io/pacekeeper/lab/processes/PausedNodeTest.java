@@ -31,6 +31,10 @@ import org.junit.jupiter.api.parallel.Isolated;
 class PausedNodeTest {
   private static final Duration MONITOR = Duration.ofMillis(50);
 
+  /** The kernel would otherwise end the JVM during its pause, before its watchdog thread can. */
+  private static final List<String> WITHOUT_TIMER =
+      List.of("env", "JAVA_TOOL_OPTIONS=--illegal-native-access=deny");
+
   @TempDir Path folder;
 
   @Test
@@ -40,7 +44,7 @@ class PausedNodeTest {
     List<Long> micros = new ArrayList<>();
     int begun = 0;
     try (EvidenceCluster cluster =
-        EvidenceCluster.start(folder, shape, "node1", "node2", "node3")) {
+        EvidenceCluster.startBy(WITHOUT_TIMER, folder, shape, "node1", "node2", "node3")) {
       for (int run = 0; run < LongMode.times(2, 20); run++) {
         String victim = cluster.busyNode(run % 2 == 0);
         Resumed resumed = pausePastLease(cluster, victim);
@@ -123,7 +127,7 @@ class PausedNodeTest {
     Shape shape = new Shape(8, lease, Duration.ofSeconds(10), MONITOR, Companion.PREFERRED);
     Random random = new Random(17);
     try (EvidenceCluster cluster =
-        EvidenceCluster.start(folder, shape, "node1", "node2", "node3")) {
+        EvidenceCluster.startBy(WITHOUT_TIMER, folder, shape, "node1", "node2", "node3")) {
       Map<String, Set<String>> before = cluster.active();
       int events = changes(cluster);
       int runs = LongMode.times(4, 20);
