@@ -38,10 +38,6 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
       <groupId>io.pacekeeper</groupId>
       <artifactId>ha-jobs</artifactId>
       <scope>test</scope>

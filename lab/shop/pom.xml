@@ -21,9 +21,10 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.source.skip>true</maven.source.skip>
     <!-- Those of Spring Boot. -->
-    <jackson.version>2.21.8</jackson.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <jackson.version>3.1.9</jackson.version>
+    <jackson2.version>2.21.9</jackson2.version>
+    <logback.version>1.6.8</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <shop>${project.basedir}/../../ha-examples/shop/src</shop>
   </properties>
 

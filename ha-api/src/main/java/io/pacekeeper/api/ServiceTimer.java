@@ -35,8 +35,11 @@ public interface ServiceTimer {
 
   /**
    * Runs a task after a delay, unless the activation has ended by then. The task occupies a thread
-   * only while it runs, and never waits for another task. If the task throws, the exception is not
-   * logged, and is available only from the returned future.
+   * only while it runs, and never waits for another task.
+   *
+   * <p>If the task throws and was not cancelled, the node logs the exception. A second later it
+   * {@linkplain Activation#failed fails the service}, unless the task has scheduled another one
+   * that is not cancelled, belongs to a job, or somebody has asked its future for the result.
    *
    * @return a future that can cancel or interrupt the task, and holds any exception that the task
    *     threw

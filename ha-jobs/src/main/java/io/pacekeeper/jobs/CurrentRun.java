@@ -41,13 +41,18 @@ public final class CurrentRun {
   }
 
   /**
-   * Call this after a job's method has returned. Throws a {@code CancellationException} if the
-   * method returned because the job is stopping, since its work may then be incomplete.
+   * Call this after a job's method has returned. Throws a {@code CancellationException} if the run
+   * was interrupted or has seen that its job is stopping, since its work may be incomplete.
    */
-  public static void throwIfEndedEarly(@Nullable JobRun run) {
+  public static void throwIfCutShort(@Nullable JobRun run) {
     if (run instanceof RunActivation own) {
-      own.throwIfEndedEarly();
+      own.throwIfCutShort();
     }
+  }
+
+  /** Returns whether a run was interrupted by its own timeout. */
+  public static boolean hasTimedOut(@Nullable JobRun run) {
+    return run instanceof RunActivation own && own.hasTimedOut();
   }
 
   /**

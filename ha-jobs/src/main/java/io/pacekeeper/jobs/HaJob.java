@@ -19,7 +19,9 @@ import java.lang.annotation.Target;
  *
  * <ul>
  *   <li>If the class is a {@code @HaResource}, the job runs where that service is active: on the
- *       primary of a promotable service, or on any one instance of a clone.
+ *       primary of a promotable service, or on any one instance of a clone. If the service fails,
+ *       its stop or demotion interrupts the run and waits for it, unless the job has {@link
+ *       #mayOverlap} or the service has shards.
  *   <li>Otherwise the class's {@code @Location}, {@code @Colocate} and {@code @StartAfter} apply to
  *       the job. Annotations that only services can use, such as {@code @Monitor}, are refused.
  * </ul>

@@ -238,8 +238,12 @@ public final class Job {
 
   /**
    * Sets how long a run may take before it is interrupted and {@linkplain JobRun#onCancel
-   * cancelled}. If the run then throws, it has failed. If the run goes on, the job waits, unless it
-   * has {@link #mayOverlap}. Default: no limit.
+   * cancelled}. The run has then failed, even if it returns normally. If the run goes on, the job
+   * waits, unless it has {@link #mayOverlap}. Default: no limit.
+   *
+   * <p>The timeout is a mere budget for a job with {@link #makesUpForEarlier}, a fixed delay or a
+   * {@link #catchUp} of 0, unless it has {@link #exactlyOnce}. A run that returns after it has
+   * succeeded, because the next run goes on with the work.
    */
   public Job timeout(Duration value) {
     timeout = Objects.requireNonNull(value, "timeout");
@@ -248,8 +252,8 @@ public final class Job {
 
   /**
    * Sets how long a stop of the job, as in a deployment, waits for the current run before
-   * interrupting it. Default one minute. After the interrupt, the run has at least 10 seconds to
-   * end. If it takes longer while its node is shutting down, the node halts its JVM.
+   * interrupting it. Default one minute. An interrupted run is no success, and has at least 10
+   * seconds to end. If it takes longer while its node is shutting down, the node halts its JVM.
    *
    * <p>This timeout does not apply when the node's lease ends. The run is then interrupted at once,
    * unless it has a <em>grace period</em>, a time for which it may outlive the lease.
@@ -309,8 +313,8 @@ public final class Job {
    *
    * <p>A constraint such as {@code after} ties the job to a service. If an administrator moves that
    * service, the job stops first: at once if it is between runs, and otherwise when its run has
-   * ended. But if a new release removes the service, the service stops without waiting for the
-   * job's run.
+   * ended. But if the service fails, or a new release removes it, the service stops without waiting
+   * for the job's run.
    */
   public Job resource(Consumer<? super Resource.Builder> more) {
     settings = settings.andThen(more);

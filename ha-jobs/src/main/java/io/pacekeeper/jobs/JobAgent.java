@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -47,6 +48,9 @@ final class JobAgent implements ResourceAgent {
 
   /** How long a request waits until a job that has just started knows what is open. */
   private static final Duration READY = Duration.ofSeconds(5);
+
+  /** How long the stop of a service waits for the abort of a run's transaction. */
+  private static final Duration ABORT = Duration.ofSeconds(1);
 
   private static final Duration USUAL_SKEW = Duration.ofMinutes(1);
 
@@ -280,12 +284,12 @@ final class JobAgent implements ResourceAgent {
             .whenComplete((nothing, failure) -> tell(() -> saved(failure)));
       } else if (effect instanceof JobMachine.Begin begin) {
         RunActivation run =
-            new RunActivation(
-                activation, begin.run(), rules.exactlyOnce(), () -> tell(machine::dueTimeWasRead));
+            new RunActivation(activation, begin.run(), rules, () -> tell(machine::dueTimeWasRead));
         task = host.begin(timer, activation.withLogContext(() -> call(run)));
-      } else if (effect instanceof JobMachine.Interrupt && current != null && task != null) {
-        current.cancel(machine.hasTimedOut());
-        task.cancel(true);
+      } else if (effect instanceof JobMachine.Interrupt interrupt
+          && current != null
+          && task != null) {
+        current.interrupt(interrupt.cause(), task);
       } else if (effect instanceof JobMachine.AskPermit) {
         host.askPermit(waited -> tell(() -> permitted(waited)));
       } else if (effect instanceof JobMachine.ReturnPermit) {
@@ -298,6 +302,8 @@ final class JobAgent implements ResourceAgent {
         leftBehind.add(current, host.node());
       } else if (effect instanceof JobMachine.Warn warn) {
         host.warn(warn.warning().text(id, host.node()));
+      } else if (effect instanceof JobMachine.RunFailed(Run run, boolean timedOut)) {
+        host.runFailed(run.dueTime(), run.failure(), timedOut);
       } else if (effect instanceof JobMachine.Owes owes) {
         host.hasOpenTimes(owes.count());
       } else if (effect instanceof JobMachine.Fail fail) {
@@ -371,10 +377,26 @@ final class JobAgent implements ResourceAgent {
       if (run.isToEnd() || activation.untilForcedStop().isZero() || !machine.mayEnter()) {
         return false;
       }
+      if (!rules.mayOverlap() && !host.enterService(() -> interruptForService(run))) {
+        return false;
+      }
       current = run;
       threadOfRun = Thread.currentThread();
       begun.complete(true);
       return true;
+    }
+
+    private void interruptForService(RunActivation run) {
+      tell(() -> {
+        if (run.equals(current) && threadOfRun != null) {
+          machine.serviceEnds();
+          if (run.wasInterrupted()) {
+            threadOfRun.interrupt(); // It has gone on after its timeout.
+          }
+        }
+      });
+      // The service's stop may wake the run, which must not commit a part of its work then.
+      run.awaitRevocation(ABORT);
     }
 
     private boolean awaitWatchdog(RunActivation run) {
@@ -401,15 +423,12 @@ final class JobAgent implements ResourceAgent {
       Throwable thrown = null;
       try {
         CurrentRun.call(body, run);
-        // If the method returned because the job is stopping, its work may be incomplete, so throw.
-        // An exactlyOnce run needs no such check, because its commit decides whether it succeeded.
-        if (run.transaction == null) {
-          run.throwIfEndedEarly();
-        }
+        run.throwIfCutShort();
       } catch (Throwable e) {
         thrown = e;
       }
       try {
+        host.leaveService();
         if (run.transaction != null) {
           settle(run, run.transaction, thrown, observed);
         } else if (thrown != null) {
@@ -451,7 +470,7 @@ final class JobAgent implements ResourceAgent {
         return;
       }
       succeeded(run, observed);
-      if (thrown != null) {
+      if (thrown != null && !(thrown instanceof CancellationException)) {
         LOG.warn(
             "job={} has committed for {}, although attempt {} threw",
             id,
@@ -464,6 +483,9 @@ final class JobAgent implements ResourceAgent {
     private void succeeded(RunActivation run, NodeObserver.Running observed) {
       try {
         end(run, () -> machine.succeeded(timer.now()));
+        if (run.hasTimedOut()) {
+          LOG.warn("job={} the run for {} met its timeout, and counts as a success", id, run.due());
+        }
       } finally {
         observed.ended(Outcome.SUCCESS, null);
       }
@@ -516,12 +538,11 @@ final class JobAgent implements ResourceAgent {
 
     /** Under the lock, because a timeout also asks the run to end. */
     private synchronized Cause cause(RunActivation run, Throwable thrown) {
-      // A timed-out run is retried like a failed one. But if the method returned normally because
-      // the job is stopping, its work may be done, so that run does not count as timed out.
-      if (machine.hasTimedOut() && !run.hasEndedEarly()) {
+      if (machine.hasTimedOut()) {
         return Cause.TIMED_OUT;
       }
-      return run.givesUpWith(thrown) ? Cause.GAVE_UP : Cause.THREW;
+      // The interrupt aborts a transaction first, so the run may throw before it has seen it.
+      return machine.hasInterrupted() || run.givesUpWith(thrown) ? Cause.GAVE_UP : Cause.THREW;
     }
 
     private void end(RunActivation run, Runnable result) {

@@ -37,8 +37,7 @@ public interface JobRun {
    * success, even if it returns normally. So call this method before each step of the work, but not
    * after the last one.
    *
-   * <p>After a mere timeout, a run that returns normally still succeeds. With {@link
-   * Job#exactlyOnce}, only the commit decides whether a run succeeds.
+   * <p>With {@link Job#exactlyOnce}, only the commit decides whether a run succeeds.
    */
   boolean isAskedToEnd();
 
@@ -75,12 +74,12 @@ public interface JobRun {
    * <p>Call it once, before the work. If the transaction hangs after this call, the node that takes
    * over the job can end it.
    *
-   * <p>Do not share the connection with other work, because the node may close it. The node does so
-   * if an interrupted run is still waiting for the database after 5 seconds, or sooner if the JVM
-   * is about to be halted. Use {@link #onCancel} to cancel a statement at once.
+   * <p>Do not share the connection with other work. The node closes it before it interrupts the
+   * run, so that the run cannot commit a part of its work.
    *
-   * @throws io.pacekeeper.api.CheckpointRefusedException if the job has moved, an earlier attempt
-   *     has committed, or the cluster is not stored in that database. Roll the transaction back
+   * @throws io.pacekeeper.api.CheckpointRefusedException if the run was interrupted, the job has
+   *     moved, an earlier attempt has committed, or the cluster is not stored in that database.
+   *     Roll the transaction back
    * @throws IllegalStateException if the job does not have {@link Job#exactlyOnce}
    */
   default void complete(Connection transaction) {

@@ -7,17 +7,19 @@ import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.api.internal.ActivationTimer;
 import io.pacekeeper.api.internal.JobHost;
-import io.pacekeeper.jobs.engine.JobMachine;
+import io.pacekeeper.jobs.engine.InterruptCause;
+import io.pacekeeper.jobs.engine.JobRules;
 import io.pacekeeper.jobs.status.JobStatus;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,52 +35,51 @@ final class RunActivation implements JobRun, Activation {
   private final Cancellations cancellations;
   final @Nullable RunTransaction transaction;
   private final Runnable onDueTimeRead;
+  private final boolean timeoutIsABudget;
+  private final CompletableFuture<Boolean> revoked = new CompletableFuture<>();
   private volatile boolean dueTimeWasRead;
-  private volatile boolean revoked;
   private volatile boolean knowsOfItsEnd;
   private volatile boolean toldInAStop;
-  private volatile boolean timedOut;
-  private volatile boolean endedEarly;
-  private volatile long interruptedNanos;
+  private volatile @Nullable InterruptCause interrupt;
 
   /**
    * Creates the activation of one run.
    *
    * @param onDueTimeRead is called when the application first reads the due time
    */
-  RunActivation(Activation job, JobStatus.Run run, boolean exactlyOnce, Runnable onDueTimeRead) {
+  RunActivation(Activation job, JobStatus.Run run, JobRules rules, Runnable onDueTimeRead) {
+    this.timeoutIsABudget = rules.timeoutIsABudget();
     this.onDueTimeRead = onDueTimeRead;
-    this.transaction = exactlyOnce ? new RunTransaction(job, run.dueTime()) : null;
+    this.transaction = rules.exactlyOnce() ? new RunTransaction(job, run.dueTime()) : null;
     this.job = job;
     this.host = JobHost.of(job);
     this.run = run;
     this.cancellations = new Cancellations(job);
   }
 
-  /** Ends the permission, and cancels the work. */
-  void cancel(boolean forItsTimeout) {
-    timedOut = forItsTimeout;
-    interruptedNanos = timer().nanoTime();
-    noteStop();
-    revoke();
-    cancellations.cancel();
-    if (transaction != null) {
-      transaction.interrupted();
+  /**
+   * Ends the permission, cancels the work, and interrupts the run's thread. Does not block.
+   *
+   * @param task the task that calls the job's method
+   */
+  void interrupt(InterruptCause cause, Future<?> task) {
+    Runnable tellTheRun =
+        () -> {
+          interrupt = cause;
+          revoke();
+          cancellations.cancel();
+          task.cancel(true);
+        };
+    if (transaction == null) {
+      tellTheRun.run();
+    } else {
+      transaction.abortAndThen(tellTheRun);
     }
   }
 
   @Override
   public Registration onCancel(Cancellation action) {
-    Objects.requireNonNull(action, "action");
-    return cancellations.add(() -> {
-      try {
-        if (transaction != null) {
-          transaction.beforeOwnCancel();
-        }
-      } finally {
-        action.cancel();
-      }
-    });
+    return cancellations.add(action);
   }
 
   Registration watchStatements(Cancellation cancel, Cancellation abort) {
@@ -87,9 +88,18 @@ final class RunActivation implements JobRun, Activation {
 
   /** Ends the permission. The actions run on another thread. */
   void revoke() {
-    revoked = true;
+    revoked.complete(true);
     if (!actions.isEmpty()) {
       var _ = ActivationTimer.ofNode(job).schedule(Duration.ZERO, withLogContext(this::runActions));
+    }
+  }
+
+  /** Waits until the run has been interrupted or has ended, and so can commit nothing more. */
+  void awaitRevocation(Duration timeout) {
+    try {
+      timer().await(revoked, timeout);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 
@@ -106,7 +116,7 @@ final class RunActivation implements JobRun, Activation {
   @Override
   public void onRevoked(Runnable action) {
     actions.add(action);
-    if (revoked) {
+    if (revoked.isDone()) {
       runActions();
     }
   }
@@ -122,13 +132,13 @@ final class RunActivation implements JobRun, Activation {
       throw new ActivationEndedException(
           resource(),
           fencingToken(),
-          revoked ? "its run has ended or was interrupted" : "the node's lease is ending");
+          revoked.isDone() ? "its run has ended or was interrupted" : "the node's lease is ending");
     }
   }
 
   @Override
   public Duration remaining() {
-    Duration left = revoked ? Duration.ZERO : untilForcedStop();
+    Duration left = revoked.isDone() ? Duration.ZERO : untilForcedStop();
     if (left.isZero()) {
       seesItsEnd();
     }
@@ -140,7 +150,7 @@ final class RunActivation implements JobRun, Activation {
    * knows that the run must end. Internal code calls this method instead.
    */
   boolean hasLostPermission() {
-    return revoked || untilForcedStop().isZero();
+    return revoked.isDone() || untilForcedStop().isZero();
   }
 
   @Override
@@ -159,7 +169,7 @@ final class RunActivation implements JobRun, Activation {
 
   /**
    * Records whether the job is stopping at the moment when the run is told to end. {@link
-   * #throwIfEndedEarly} cannot rely on asking later, because {@link #isJobStopping} becomes false
+   * #throwIfCutShort} cannot rely on asking later, because {@link #isJobStopping} becomes false
    * again if the node renews its lease after all.
    */
   private void noteStop() {
@@ -181,7 +191,7 @@ final class RunActivation implements JobRun, Activation {
   }
 
   boolean wasInterrupted() {
-    return cancellations.isCancelled();
+    return interrupt != null;
   }
 
   /** Returns whether the run was interrupted, or has noticed the request to end. */
@@ -190,32 +200,34 @@ final class RunActivation implements JobRun, Activation {
   }
 
   /**
-   * Throws if the job's method seems to have returned because the job is stopping, since its work
-   * may then be incomplete. Either of two signs is enough:
+   * Call this after the job's method has returned. Throws if the node has interrupted the run, or
+   * if the run has seen that its job is stopping, as through {@link #isAskedToEnd}.
    *
-   * <ul>
-   *   <li>The run has seen that it must end, as through {@link #isAskedToEnd}.
-   *   <li>The run has returned within 10 s of the stop's interrupt. A run that returns later is
-   *       assumed to have ignored the interrupt and finished its work.
-   * </ul>
-   *
-   * <p>The interrupt at the run's own timeout is no such sign, because an application may
-   * deliberately work until that timeout and then return.
+   * <p>It does not matter whether the run has noticed its interrupt, because the node cannot tell.
+   * For example, {@code ExecutorService.close()} cancels its tasks and returns normally.
    */
-  void throwIfEndedEarly() {
-    boolean obeyedInterrupt =
-        wasInterrupted()
-            && !timedOut
-            && timer().nanoTime() - interruptedNanos <= JobMachine.STOP_MARGIN.toNanos();
-    if ((toldInAStop || isJobStopping()) && (knowsOfItsEnd || obeyedInterrupt)) {
-      endedEarly = true;
+  void throwIfCutShort() {
+    InterruptCause cause = interrupt;
+    if (cause == InterruptCause.TIMEOUT && timeoutIsABudget) {
+      return;
+    }
+    if (cause != null) {
+      throw new CancellationException(
+          "it returned after its interrupt, %s: %s"
+              .formatted(
+                  transaction == null
+                      ? "and may have done some or all of its work"
+                      : "which aborts its transaction",
+                  cause.advice()));
+    }
+    if (knowsOfItsEnd && (toldInAStop || isJobStopping())) {
       throw new CancellationException(
           "it returned when it was asked to end, so its work may be incomplete");
     }
   }
 
-  boolean hasEndedEarly() {
-    return endedEarly;
+  boolean hasTimedOut() {
+    return interrupt == InterruptCause.TIMEOUT;
   }
 
   /** Returns whether an exception answers the request to end. Any other is a failure. */
@@ -331,7 +343,7 @@ final class RunActivation implements JobRun, Activation {
     if (transaction == null) {
       JobRun.super.complete(connection);
     } else {
-      transaction.complete(this, connection);
+      transaction.complete(connection);
     }
   }
 

@@ -4,6 +4,7 @@ import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.CheckpointRefusedException;
 import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.api.internal.ActivationTimer;
 import io.pacekeeper.api.internal.JobHost;
 import io.pacekeeper.jobs.engine.Completion;
@@ -14,8 +15,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +45,12 @@ final class RunTransaction {
 
   private final Activation job;
   private final Instant dueTime;
-  private final Queue<JobRun.Registration> watches = new ConcurrentLinkedQueue<>();
+
+  /** The connections that {@link #complete} got, even if it has not returned. */
+  private final Set<Connection> given = ConcurrentHashMap.newKeySet();
+
+  private volatile boolean interrupted;
+  private volatile boolean cameTooLate;
   private volatile @Nullable Connection connection;
   private volatile boolean over;
   private volatile @Nullable HaException refusedCall;
@@ -73,81 +79,88 @@ final class RunTransaction {
     this.dueTime = dueTime;
   }
 
-  void complete(RunActivation run, Connection transaction) {
-    // An interrupt cancels the current statement, which normally makes the transaction fail. With
-    // the driver's autosave option, the transaction could still commit, without that statement's
-    // work. So an interrupt closes such a connection instead.
-    watches.add(run.watchStatements(() -> abortIfLenient(transaction), () -> abort(transaction)));
+  void complete(Connection transaction) {
+    // In this order, so that an interrupt either finds the connection or is seen here.
+    given.add(transaction);
+    if (interrupted) {
+      cameTooLate = true;
+      throw refuse(transaction, "was interrupted", "");
+    }
     Checkpoints shared = job.checkpoints().in(transaction);
     // The read takes the lock. Look afterwards: an end from then on waits for this transaction.
-    boolean done = !over && new Completion(dueTime).isIn(shared.all());
-    if (done || over) {
-      fail(transaction);
-      throw new CheckpointRefusedException(
-          CheckpointRefusedException.Reason.ENDED,
-          "the run of %s for %s %s, so this transaction cannot commit%s"
-              .formatted(
-                  job.resource(),
-                  dueTime,
-                  done ? "is complete already" : "has ended",
-                  done && connection != null
-                      ? ": complete a run once, which in Spring the starter does"
-                      : ""));
+    if (!over && new Completion(dueTime).isIn(shared.all())) {
+      throw refuse(
+          transaction,
+          "is complete already",
+          connection == null ? "" : ": complete a run once, which in Spring the starter does");
+    }
+    if (over) {
+      throw refuse(transaction, "has ended", "");
     }
     shared.save(new Completion(dueTime).toCheckpoints());
     connection = transaction;
   }
 
-  /** The run's own action may end a statement that began after the watch had looked. */
-  void beforeOwnCancel() throws SQLException {
-    Connection given = connection;
-    if (given != null && !over) {
-      abortIfLenient(given);
-    }
-  }
-
-  /** Otherwise the run could commit without a statement that its own action has cancelled. */
-  private void abortIfLenient(Connection transaction) throws SQLException {
-    if (JobHost.of(job).transactions().survivesErrors(transaction)) {
-      abort(transaction);
-    }
-  }
-
-  /** The end of the server's process does not reach a client whose connection was dropped. */
-  private void abort(Connection transaction) throws SQLException {
-    if (!transaction.isClosed()) {
-      transaction.abort(Runnable::run);
-      LOG.warn("job={} has closed the connection of its interrupted run", job.resource());
-    }
-  }
-
-  private void fail(Connection transaction) {
+  private CheckpointRefusedException refuse(Connection transaction, String state, String advice) {
     JobHost.of(job).transactions().fail(transaction);
+    return new CheckpointRefusedException(
+        CheckpointRefusedException.Reason.ENDED,
+        "the run of %s for %s %s, so this transaction cannot commit%s"
+            .formatted(job.resource(), dueTime, state, advice));
+  }
+
+  /**
+   * Makes the transaction unable to commit, and only then lets the run see its interrupt. Otherwise
+   * the run could answer by committing a part of its work. Both happen on another thread, because
+   * closing a TLS connection can block.
+   */
+  void abortAndThen(Runnable tellTheRun) {
+    interrupted = true;
+    ServiceTimer timer = ActivationTimer.ofNode(job);
+    Runnable abort =
+        () -> {
+          try {
+            given.forEach(this::abort);
+          } finally {
+            tellTheRun.run();
+          }
+        };
+    var _ = timer.schedule(Duration.ZERO, job.withLogContext(abort));
+    // The server notices a closed connection only after its statement, and keeps the locks so long.
+    var _ = timer.schedule(JobMachine.STOP_MARGIN, this::end);
+  }
+
+  private void abort(Connection transaction) {
+    try {
+      if (!over && !transaction.isClosed()) {
+        transaction.abort(Runnable::run);
+        LOG.warn("job={} has closed the connection of its interrupted run", job.resource());
+      }
+    } catch (SQLException | RuntimeException e) {
+      LOG.warn("job={} could not close the connection of its interrupted run", job.resource(), e);
+      end(); // Then the server has to end the transaction.
+    }
   }
 
   /** Returns the connection that {@link #complete} got. */
   Connection connection() {
-    Connection given = connection;
-    if (given == null || over) {
+    Connection completing = connection;
+    if (completing == null || over) {
       throw new IllegalStateException(
           "job %s has exactlyOnce, so it keeps its checkpoints in a transaction: use them within the run and after run.complete(connection)"
               .formatted(job.resource()));
     }
-    return given;
+    return completing;
   }
 
+  /** Returns whether the run has got as far as its transaction. */
   boolean hasBegun() {
-    return connection != null;
-  }
-
-  /** Bounds how long a run that ignores its interrupt keeps its locks. */
-  void interrupted() {
-    var _ = ActivationTimer.ofNode(job).schedule(JobMachine.STOP_MARGIN, this::end);
+    return connection != null || cameTooLate;
   }
 
   private synchronized void end() {
     if (!over) {
-      ask(null);
+      settle(null);
     }
   }
 
@@ -167,17 +180,11 @@ final class RunTransaction {
     return refusedCall;
   }
 
-  /** The run has ended. */
-  Result settle(@Nullable Throwable thrown) {
-    watches.forEach(JobRun.Registration::close);
-    return ask(thrown);
-  }
-
   /**
-   * Asks the database, because a commit that throws may have happened, and one that returns may be
-   * a rollback.
+   * Ends the transaction, and asks the database for its result. A commit that throws may have
+   * happened, and one that returns may be a rollback.
    */
-  private synchronized Result ask(@Nullable Throwable thrown) {
+  synchronized Result settle(@Nullable Throwable thrown) {
     over = true;
     Duration left = job.untilForcedStop();
     Optional<Map<String, String>> committed =

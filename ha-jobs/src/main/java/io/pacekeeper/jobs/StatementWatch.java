@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  *       transaction anyway.
  * </ul>
  *
- * <p>Otherwise the connection stays open, because a run that is merely slow must still be able to
- * commit. Statements of other JDBC drivers are not detected.
+ * <p>Otherwise the connection stays open, because a run whose timeout is a budget must still be
+ * able to commit. Statements of other JDBC drivers are not detected.
  *
  * <p>See {@code docs/design/jobs.md#interrupting-sql}.
  */

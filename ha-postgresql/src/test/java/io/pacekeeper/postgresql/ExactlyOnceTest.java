@@ -116,6 +116,39 @@ class ExactlyOnceTest extends OnPostgres {
   }
 
   @Test
+  void aRunThatCompletesOnlyAfterItsTimeoutIsRefusedAndUsesUpItsAttempt() throws SQLException {
+    Job.Body late =
+        run -> {
+          var _ = catchThrowable(new CountDownLatch(1)::await);
+          try (Connection work = transaction(url)) {
+            swallowed.set(catchThrowable(() -> run.complete(work)));
+            work.createStatement().execute("insert into charge values (1)");
+            work.commit();
+          }
+        };
+    HaNode node =
+        join(
+            Job.fixedRate("billing", Duration.ofDays(1), late)
+                .exactlyOnce(true)
+                .timeout(Duration.ofMillis(200)));
+
+    assertThat(settled(node).last().failure()).contains("timed out");
+    assertThat(swallowed.get()).hasMessageContaining("was interrupted");
+    assertThat(sql("table charge")).isEmpty();
+  }
+
+  @Test
+  void aRunThatCommitsBeforeItsTimeoutAndReturnsAfterItHasSucceeded() throws SQLException {
+    Ending slow =
+        (run, work) -> {
+          work.commit();
+          var _ = catchThrowable(new CountDownLatch(1)::await);
+        };
+
+    assertChargedBy("1", join(billing(slow).timeout(Duration.ofSeconds(2)).retries(1)));
+  }
+
+  @Test
   void aRunThatThrowsAfterItsCommitHasSucceeded() throws SQLException {
     HaNode node =
         join(

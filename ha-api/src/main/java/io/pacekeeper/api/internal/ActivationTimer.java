@@ -20,6 +20,7 @@ public final class ActivationTimer implements ServiceTimer {
   private static final int FIRST_SWEEP = 16;
 
   private final ServiceTimer timer;
+  private final WatchedTask.Failures failures;
 
   // Guarded by this.
   private final Map<Object, Future<?>> waiting = new HashMap<>();
@@ -28,17 +29,18 @@ public final class ActivationTimer implements ServiceTimer {
   private boolean closed;
 
   /** Creates a timer whose tasks run on the node's timer, or on that of an enclosing activation. */
-  public ActivationTimer(ServiceTimer timer) {
+  public ActivationTimer(ServiceTimer timer, WatchedTask.Failures failures) {
     this.timer = timer;
+    this.failures = failures;
   }
 
   /** Returns the node's timer behind that of an activation, for tasks that no stop waits for. */
   public static ServiceTimer ofNode(Activation activation) {
-    ServiceTimer found = activation.timer();
-    while (found instanceof ActivationTimer own) {
-      found = own.timer;
-    }
-    return found;
+    return innermost(activation.timer());
+  }
+
+  private static ServiceTimer innermost(ServiceTimer timer) {
+    return timer instanceof ActivationTimer own ? innermost(own.timer) : timer;
   }
 
   /** Cancels the tasks that have not begun, and every task that is scheduled from now on. */
@@ -83,6 +85,17 @@ public final class ActivationTimer implements ServiceTimer {
   }
 
   /**
+   * Tracks a thread like a running task, until {@link #giveUp}. If this timer wraps the timer of
+   * another activation, that timer tracks the thread too.
+   */
+  public synchronized void adopt(Thread task) {
+    running.put(task, new CompletableFuture<>());
+    if (timer instanceof ActivationTimer enclosing) {
+      enclosing.adopt(task);
+    }
+  }
+
+  /**
    * Stops tracking a running task, so that no stop waits for it. If this timer wraps the timer of
    * another activation, that timer stops tracking the task too.
    */
@@ -94,8 +107,12 @@ public final class ActivationTimer implements ServiceTimer {
   }
 
   @Override
-  public synchronized Future<?> schedule(Duration delay, Runnable task) {
-    Objects.requireNonNull(task, "task");
+  public Future<?> schedule(Duration delay, Runnable task) {
+    return new WatchedTask(Objects.requireNonNull(task, "task"), innermost(timer), failures)
+        .scheduleWith(watched -> track(delay, watched));
+  }
+
+  private synchronized Future<?> track(Duration delay, Runnable task) {
     if (closed) {
       Future<?> never = new CompletableFuture<>();
       never.cancel(false);
@@ -107,7 +124,12 @@ public final class ActivationTimer implements ServiceTimer {
       sweepAt = FIRST_SWEEP + 2 * waiting.size();
     }
     Object key = new Object();
-    Future<?> scheduled = timer.schedule(delay, () -> run(key, task));
+    Runnable tracked = () -> run(key, task);
+    // An enclosing timer only tracks the task, so that an exception is reported once.
+    Future<?> scheduled =
+        timer instanceof ActivationTimer enclosing
+            ? enclosing.track(delay, tracked)
+            : timer.schedule(delay, tracked);
     waiting.put(key, scheduled);
     return scheduled;
   }

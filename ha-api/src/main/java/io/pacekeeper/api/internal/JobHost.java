@@ -34,11 +34,6 @@ public interface JobHost {
     /** Makes a transaction unable to commit. */
     void fail(Connection transaction);
 
-    /** Returns whether the driver lets a transaction go on after an error. Does not block. */
-    default boolean survivesErrors(Connection transaction) {
-      return false;
-    }
-
     /**
      * Ends those that are open, and returns what the others have saved, if that is known in time.
      */
@@ -102,6 +97,9 @@ public interface JobHost {
 
   /** Sets how many due times are open, which a cleanup may drop. */
   default void hasOpenTimes(long count) {}
+
+  /** Publishes a {@link io.pacekeeper.api.ClusterEvent.JobFailed}. */
+  default void runFailed(Instant dueTime, String error, boolean timedOut) {}
 
   /**
    * Sets what runs when an administrator cleans up while the job has a warning or open due times.
@@ -194,6 +192,20 @@ public interface JobHost {
   default Future<?> begin(ServiceTimer timer, Runnable run) {
     return timer.schedule(Duration.ZERO, run);
   }
+
+  /**
+   * Makes the calling thread part of the work of the service in the job's class, if there is one. A
+   * stop or demotion of that service then waits for {@link #leaveService}.
+   *
+   * @param interrupt is called when that stop or demotion begins, and blocks for at most a second
+   * @return false if it has already begun, so that the run must not
+   */
+  default boolean enterService(Runnable interrupt) {
+    return true;
+  }
+
+  /** Says that the calling thread has returned from the job's method. */
+  default void leaveService() {}
 
   /** Tells the observers of the node that a run begins on this thread. */
   default NodeObserver.Running runBegins() {

@@ -10,9 +10,7 @@ import org.jspecify.annotations.Nullable;
  * ledger, so it provides this.
  */
 public interface RunWatch {
-  /**
-   * A {@linkplain java.util.ServiceLoader service}. Each method gets the record before the request.
-   */
+  /** A {@linkplain java.util.ServiceLoader service} that reads the record of a job. */
   interface Provider {
     RunWatch ofTrigger(SavedCheckpoints before);
 
@@ -21,7 +19,23 @@ public interface RunWatch {
 
     /** Returns the due time of the last run, if that has not succeeded and is open; else null. */
     @Nullable Instant failedDue(SavedCheckpoints before);
+
+    /**
+     * Returns the run that the end of an activation has cut short, or null.
+     *
+     * @param after the record after that end
+     * @param since when the activation began, by the clock of its node; null if it is not known
+     */
+    @Nullable Interruption interruption(
+        SavedCheckpoints after, String node, @Nullable Instant since);
   }
+
+  /**
+   * A run that was cut short.
+   *
+   * @param open whether its due time has no attempt left
+   */
+  record Interruption(Instant dueTime, boolean open) {}
 
   /** How far the runs are. */
   enum State {

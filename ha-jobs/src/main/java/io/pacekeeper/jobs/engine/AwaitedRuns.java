@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +58,39 @@ public final class AwaitedRuns implements RunWatch {
     public @Nullable Instant failedDue(SavedCheckpoints before) {
       Stored stored = Stored.of(before);
       return JobOverview.failedDue(stored.status(), stored.ledger());
+    }
+
+    @Override
+    public @Nullable Interruption interruption(
+        SavedCheckpoints after, String node, @Nullable Instant since) {
+      JobLedger ledger;
+      try {
+        ledger = JobLedger.of(after).orElse(JobLedger.EMPTY);
+      } catch (IllegalArgumentException damaged) {
+        return null; // The job's status reports the damage.
+      }
+      // The ledger has only ten runs, and a frequent job may have had more since.
+      return Stream.concat(ledger.runs().stream(), Stream.ofNullable(ledger.lastFailure()))
+          .filter(run -> run.node().equals(node) && run.result() == Result.INTERRUPTED)
+          .filter(run -> since == null || !isEarlier(run, since))
+          .findFirst()
+          .map(run -> new Interruption(run.dueTime(), isOpen(ledger, run.dueTime())))
+          .orElse(null);
+    }
+
+    /**
+     * A run may begin just before the start of its job has returned, so only the end tells. The end
+     * of a crashed run is when its successor has found it.
+     */
+    private static boolean isEarlier(Entry run, Instant since) {
+      return run.duration().isPresent()
+          ? !run.began().plus(run.duration().get()).isAfter(since)
+          : run.began().plusSeconds(1).isBefore(since);
+    }
+
+    private static boolean isOpen(JobLedger ledger, Instant dueTime) {
+      return ledger.open().stream()
+          .anyMatch(open -> !dueTime.isBefore(open.first()) && !dueTime.isAfter(open.last()));
     }
   }
 
@@ -123,33 +157,49 @@ public final class AwaitedRuns implements RunWatch {
   public Progress look(SavedCheckpoints saved) {
     Stored now = Stored.of(saved);
     List<Entry> newestFirst = now.ledger().runs();
-    for (int i = newestFirst.size() - 1; i >= 0; i--) {
-      recordAttempt(newestFirst.get(i));
+    List<Entry> news = new ArrayList<>();
+    for (Entry run : newestFirst.reversed()) {
+      if (recordAttempt(run)) {
+        news.add(run);
+      }
     }
     String pending = pending(now);
+    // The summary gives the causes of the last failure, so its line does not repeat them.
+    Entry summarized = pending != null || failed().isEmpty() ? null : failed().getLast();
+    news.forEach(run -> lines.add(line(run) + (run.equals(summarized) ? "" : RunText.causes(run))));
     return pending == null ? ended(now.ledger()) : progress(State.UNDER_WAY, pending);
   }
 
-  private void recordAttempt(Entry run) {
+  /** Returns whether the attempt has a result that is yet to be reported. */
+  private boolean recordAttempt(Entry run) {
     // The result of a reported attempt can change: after a crash, the job's next node may find that
     // the attempt has committed after all.
     Entry seen = runs.get(run.dueTime());
     boolean corrected =
         seen != null && Attempt.of(seen).equals(Attempt.of(run)) && seen.result() != run.result();
     if ((known.contains(Attempt.of(run)) && !corrected) || !belongsToRequest(run)) {
-      return;
+      return false;
     }
     runs.put(run.dueTime(), run);
-    if (run.result() != Result.RUNNING) {
-      known.add(Attempt.of(run));
-      lines.add(
-          "the run for %s%s: %s%s"
-              .formatted(
-                  run.dueTime(),
-                  run.attempt() == 1 ? "" : ", attempt " + run.attempt(),
-                  RunText.result(run),
-                  RunText.causes(run)));
+    if (run.result() == Result.RUNNING) {
+      return false;
     }
+    known.add(Attempt.of(run));
+    return true;
+  }
+
+  private static String line(Entry run) {
+    return "the run for %s%s: %s"
+        .formatted(
+            run.dueTime(),
+            run.attempt() == 1 ? "" : ", attempt " + run.attempt(),
+            RunText.result(run));
+  }
+
+  private List<Entry> failed() {
+    return runs.values().stream()
+        .filter(run -> run.result() != Result.RUNNING && run.result() != Result.SUCCEEDED)
+        .toList();
   }
 
   private boolean belongsToRequest(Entry run) {
@@ -190,7 +240,7 @@ public final class AwaitedRuns implements RunWatch {
   private Progress ended(JobLedger ledger) {
     List<Entry> ended =
         runs.values().stream().filter(run -> run.result() != Result.RUNNING).toList();
-    List<Entry> failed = ended.stream().filter(run -> run.result() != Result.SUCCEEDED).toList();
+    List<Entry> failed = failed();
     long all = Math.max(expected, runs.size());
     long unknown = all - ended.size();
     long failures = failed.size();

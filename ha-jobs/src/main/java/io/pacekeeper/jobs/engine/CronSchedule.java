@@ -114,6 +114,14 @@ public final class CronSchedule implements Schedule {
     return namesZone || !stored.contains(IN) ? this : new CronSchedule(text, zoneOf(stored), false);
   }
 
+  /** Returns a stored schedule of any kind as people read it. Java's id for UTC can be "Z". */
+  public static String shown(String stored) {
+    String utc = IN + ZoneOffset.UTC.getId();
+    return stored.endsWith(utc)
+        ? stored.substring(0, stored.length() - utc.length()) + IN + "UTC"
+        : stored;
+  }
+
   private static ZoneId zoneOf(String stored) {
     String name = stored.substring(stored.lastIndexOf(IN) + IN.length());
     try {

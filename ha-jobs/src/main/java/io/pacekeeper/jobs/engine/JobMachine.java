@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * node knows of each run that may have begun.
  *
  * <pre>
- *           due or requested,        the store            timeout, stop,
- *           and permitted            confirms             or end of lease
+ *           due or requested,        the store            timeout, stop, or end
+ *           and permitted            confirms             of lease or service
  *     IDLE ---------------> CLAIMING --------> RUNNING ---------------> INTERRUPTED
  *     |  ^                     |                  |                          |
  *     |  +---------------------+------------------+--------------------------+
@@ -97,7 +97,7 @@ public final class JobMachine {
   public record ReturnPermit() implements Effect {}
 
   /** Tells the caller to interrupt the thread of the current run. */
-  public record Interrupt() implements Effect {}
+  public record Interrupt(InterruptCause cause) implements Effect {}
 
   /**
    * Tells the caller to call {@link #step} again after this delay. Replaces any earlier {@code
@@ -147,6 +147,9 @@ public final class JobMachine {
   /** Tells the caller to show this warning in the cluster's status. */
   public record Warn(JobWarning warning) implements Effect {}
 
+  /** Tells the caller to publish that this run has not succeeded, and is not tried again. */
+  public record RunFailed(Run run, boolean timedOut) implements Effect {}
+
   /** Tells the caller to report to the node how many open due times the job has. */
   public record Owes(long count) implements Effect {}
 
@@ -187,6 +190,7 @@ public final class JobMachine {
 
   private long beganNanos;
   private boolean timedOut;
+  private boolean serviceEnds;
   private boolean awaitsStage;
   private int leftBehind;
 
@@ -214,10 +218,11 @@ public final class JobMachine {
   private @Nullable Long nextPermitRequestNanos;
 
   // The following fields track what step() has to report: the job's warning, the dropped due times,
-  // and the number of open due times.
+  // the last failed run, and the number of open due times.
   private @Nullable Long overdueSinceNanos;
   private @Nullable JobLedger dropped;
   private JobWarning reportedWarning = JobWarning.NONE;
+  private @Nullable Run reportedFailure;
   private long reportedOpenCount;
 
   /**
@@ -234,7 +239,9 @@ public final class JobMachine {
     this.node = node;
     this.graces = new RunGrace(rules);
     this.turn = new NodeTurn(rules.moveAfter());
-    this.saves = new JobSaves(JobState.of(stored));
+    JobState found = JobState.of(stored);
+    this.saves = new JobSaves(found);
+    this.reportedFailure = found == null ? null : found.finalFailure();
     this.stop = new JobStop(rules.stopTimeout());
     this.state = Takeover.of(rules, stored, off, JobRules.inMillis(now));
     this.stateBeforeClaim = state;
@@ -410,6 +417,16 @@ public final class JobMachine {
     return phase == Phase.RUNNING;
   }
 
+  /** Interrupts the current run in the next step, because the service in its class stops. */
+  public void serviceEnds() {
+    serviceEnds = true;
+  }
+
+  /** Returns whether the current run was interrupted. */
+  public boolean hasInterrupted() {
+    return phase == Phase.INTERRUPTED;
+  }
+
   /** Returns whether the last run was interrupted by its own timeout. */
   public boolean hasTimedOut() {
     return timedOut;
@@ -432,10 +449,12 @@ public final class JobMachine {
     }
   }
 
-  /** Records that the job's code has returned normally, so that the current run has succeeded. */
+  /** Records that the current run has succeeded. */
   public void succeeded(Instant now) {
     if (isRunning()) {
-      endRun(rules.succeeded(state.status(), JobRules.inMillis(now)), List.of());
+      endRun(
+          rules.succeeded(state.status(), JobRules.inMillis(now)),
+          timedOut ? List.of("it met its timeout") : List.of());
     }
   }
 
@@ -538,15 +557,23 @@ public final class JobMachine {
       effects.add(new Dropped(dropped));
       dropped = null;
     }
-    if (phase == Phase.RUNNING && untilTimeout(nanos) <= 0) {
+    if (phase == Phase.RUNNING && serviceEnds) {
+      phase = Phase.INTERRUPTED;
+      effects.add(new Interrupt(InterruptCause.SERVICE));
+    } else if (phase == Phase.RUNNING && untilTimeout(nanos) <= 0) {
       phase = Phase.INTERRUPTED;
       timedOut = true;
-      effects.add(new Interrupt());
+      effects.add(new Interrupt(InterruptCause.TIMEOUT));
     }
     if (!stop.isRequested() && !lease.isZero()) {
       advance(now, nanos, effects);
     } else {
       windDown(now, nanos, lease, effects);
+    }
+    Run failure = state.finalFailure();
+    if (failure != null && !failure.equals(reportedFailure)) {
+      reportedFailure = failure;
+      effects.add(new RunFailed(failure, state.status().setbacks().cause() == Cause.TIMED_OUT));
     }
     if (stop.isRequested() && phase == Phase.IDLE && !awaitsSave(nanos, lease)) {
       phase = Phase.STOPPED;
@@ -632,7 +659,7 @@ public final class JobMachine {
   /**
    * Returns whether the run is still going on {@link #STOP_MARGIN} (10 s) after its timeout, so
    * that the job may abandon it. The delay helps a run that hangs in the database: the node closes
-   * its connection 5 s after the timeout, and the run then fails and can be retried.
+   * its connection at most 5 s after the timeout, and the run then fails and can be retried.
    */
   private boolean isOvertime(long nanos) {
     return isRunning() && untilTimeout(nanos) <= -STOP_MARGIN.toNanos();
@@ -734,6 +761,7 @@ public final class JobMachine {
       phase = Phase.RUNNING;
       beganNanos = nanos;
       timedOut = false;
+      serviceEnds = false;
       restartAskedNanos = null;
       effects.add(new Begin(Objects.requireNonNull(state.status().last())));
     }
@@ -803,7 +831,8 @@ public final class JobMachine {
     }
     if (phase == Phase.RUNNING && stop.interrupts(nanos, lease)) {
       phase = Phase.INTERRUPTED;
-      effects.add(new Interrupt());
+      effects.add(
+          new Interrupt(lease.isZero() ? InterruptCause.LEASE : InterruptCause.STOP_TIMEOUT));
     }
     if (isRunning()) {
       stop.extendForRun(nanos, lease);

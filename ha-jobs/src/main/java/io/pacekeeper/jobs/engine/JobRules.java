@@ -159,6 +159,14 @@ public record JobRules(
     return catchesUp() && !makesUpForEarlier && !exactlyOnce;
   }
 
+  /**
+   * Returns whether a run may return after its timeout and still succeed, because the next run goes
+   * on with its work.
+   */
+  public boolean timeoutIsABudget() {
+    return !exactlyOnce && (makesUpForEarlier || !catchesUp());
+  }
+
   private boolean worksOnPeriods(JobBookkeeping bookkeeping) {
     return bookkeeping.readsDueTime() && dependsOnReading();
   }

@@ -97,6 +97,17 @@ record JobState(JobStatus status, JobLedger ledger, JobBookkeeping bookkeeping) 
     return with(open().without(due).plus(due, reason, attempts, rules.schedule()));
   }
 
+  /** Returns the last run if it has ended without success and is not tried again, or else null. */
+  @Nullable Run finalFailure() {
+    Run last = status.last();
+    return last == null
+            || status.isRunning()
+            || last.result() == Result.SUCCEEDED
+            || status.retryAt() != null
+        ? null
+        : last;
+  }
+
   /**
    * Returns how late the job is, for the warning that it is overdue. The result is the longest of
    * three times:
@@ -105,7 +116,8 @@ record JobState(JobStatus status, JobLedger ledger, JobBookkeeping bookkeeping) 
    *   <li>how long the next run has been due;
    *   <li>how far the clock is behind the latest due time that has begun, because no scheduled run
    *       begins until the clock has caught up;
-   *   <li>how long the current run has been going on, if it makes up for an old due time.
+   *   <li>how long the current run has been going on, if it makes up for an old due time, or if the
+   *       job is {@code @manual} and so has no next run.
    * </ul>
    */
   Duration overdue(Instant now) {
@@ -118,11 +130,14 @@ record JobState(JobStatus status, JobLedger ledger, JobBookkeeping bookkeeping) 
             && status.isRunning()
             && isMakeUpRun(last)
             && last.dueTime().isBefore(last.began());
+    boolean manual = status.isRunning() && status.nextDue().equals(CronSchedule.NEVER);
     return Collections.max(
         List.of(
             status.overdue(now),
             latest == null ? Duration.ZERO : Duration.between(now, latest),
-            last != null && owed ? Duration.between(last.began(), now) : Duration.ZERO));
+            last != null && (owed || manual)
+                ? Duration.between(last.began(), now)
+                : Duration.ZERO));
   }
 
   private boolean isMakeUpRun(Run last) {

@@ -114,7 +114,8 @@ public record JobWarning(
               ? ""
               : "; "
                   + cautionForOpen(rules, state.ledger())
-                  + remedyForOpen(rules, state, withholds, now);
+                  + remedyForOpen(rules, state, withholds, now)
+                  + remedyForInterrupts(rules, state.ledger());
     }
     String problem = String.join(", and ", all);
     if (all.isEmpty() || failure == null || pastTimeout || hangs) {
@@ -166,6 +167,14 @@ public record JobWarning(
       caution += "a job with another id may have done the missed ones, so check that first; ";
     }
     return caution;
+  }
+
+  private static String remedyForInterrupts(JobRules rules, JobLedger ledger) {
+    return !rules.repeatInterrupted()
+            && !rules.exactlyOnce()
+            && ledger.open().stream().anyMatch(one -> one.reason() == JobLedger.Reason.INTERRUPTED)
+        ? "; if the job is idempotent, set repeatInterrupted, so that it repeats interrupted runs by itself"
+        : "";
   }
 
   private static boolean hasMissed(JobLedger ledger) {

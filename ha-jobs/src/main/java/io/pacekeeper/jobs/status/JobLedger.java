@@ -42,8 +42,8 @@ public record JobLedger(
    * @param ended when it ended or was found interrupted, or null while it runs
    * @param cause why it ended without a success, or null
    * @param requested whether an administrator has asked for it
-   * @param causes the exception that it threw, and then each cause down to the innermost; empty
-   *     after a success
+   * @param causes the exception that it threw, and then each cause down to the innermost. After a
+   *     success it is empty, or says that the run has met its timeout
    */
   public record Entry(
       Instant dueTime,

@@ -37,7 +37,10 @@ public final class Schema {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** The statement that gives this login what it lacks, or nothing. */
+  /**
+   * The statement that gives this login what it lacks, or nothing, and whether the schema is set
+   * up.
+   */
   private static final String MISSING_GRANT =
       """
       select case
@@ -45,9 +48,12 @@ public final class Schema {
         when not exists (select from pg_proc where pronamespace = s)
           then format('ALTER SCHEMA pacekeeper OWNER TO %I', current_user)
         when not has_schema_privilege(s, 'usage') then format('GRANT USAGE ON SCHEMA pacekeeper TO %I', current_user)
-        else '' end
+        else '' end,
+        exists (select from pg_proc where pronamespace = s) as created
       from to_regnamespace('pacekeeper') s\
       """;
+
+  private record MissingGrant(String statement, boolean created) {}
 
   private Schema() {}
 
@@ -112,9 +118,16 @@ public final class Schema {
     if (!SqlErrors.is(e, SqlErrors.NO_PRIVILEGE)) {
       return e;
     }
-    String grant = connection.query(MISSING_GRANT, TIMEOUT, row -> row.getString(1)).get(0);
+    MissingGrant missing =
+        connection
+            .query(
+                MISSING_GRANT,
+                TIMEOUT,
+                row -> new MissingGrant(row.getString(1), row.getBoolean("created")))
+            .get(0);
+    String grant = missing.statement();
     String text =
-        grant.startsWith("GRANT USAGE")
+        missing.created()
             ? "the login may not use the schema pacekeeper: give it a role with pk access grant, or for a new cluster run "
                 + grant
             : "the login may not create the schema pacekeeper: run "

@@ -1,10 +1,10 @@
 package io.pacekeeper.postgresql.store;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.store.json.LastDocuments;
 import io.pacekeeper.store.json.UnknownFields;
@@ -30,7 +30,7 @@ public final class Bodies {
 
   private final LastDocuments<Body> last = new LastDocuments<>(Body::extras, (old, now) -> now);
   private final int maxBytes;
-  private final Function<byte[], ObjectNode> parser;
+  private final Function<byte[], JsonObject> parser;
 
   /** A document with its bytes in the store. */
   @SuppressWarnings("ArrayRecordComponent") // The array is never changed.
@@ -41,7 +41,7 @@ public final class Bodies {
   }
 
   /** Creates an instance that cannot read documents above {@code maxBytes}. */
-  public Bodies(int maxBytes, Function<byte[], ObjectNode> parser) {
+  public Bodies(int maxBytes, Function<byte[], JsonObject> parser) {
     this.maxBytes = maxBytes;
     this.parser = parser;
   }
@@ -60,7 +60,7 @@ public final class Bodies {
       throw new IllegalArgumentException(
           "a " + document.getClass().getSimpleName() + " cannot be stored as " + key);
     }
-    ObjectNode json = DocumentFormat.write(document);
+    JsonObject json = DocumentFormat.write(document);
     extras.addTo(json);
     byte[] bytes = DocumentFormat.bytes(json);
     if (bytes.length > MAX_BYTES) {

@@ -8,7 +8,9 @@ import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.postgresql.connection.Sql;
 import io.pacekeeper.runtime.log.BackgroundLog;
+import io.pacekeeper.store.ClusterClient;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -117,6 +119,26 @@ final class Losses {
     settled = true;
   }
 
+  /**
+   * Marks a loss that is still open, and returns whether it did. A tool holds no lease, so it
+   * cannot check a promotion, and takes it for a restore.
+   */
+  boolean markForTool() throws SQLException {
+    for (int attempt = 0; attempt < ClusterClient.MAX_ATTEMPTS; attempt++) {
+      String loss =
+          session
+              .query(Sql.call("failovers", options.cluster()), row -> row.getString("loss"))
+              .get(0);
+      if (loss == null) {
+        return false;
+      } else if (mark(loss, loss.equals(NEW_TIMELINE), Duration.ZERO)) {
+        return true;
+      }
+    }
+    throw new SQLException(
+        "the restore could not be marked: other clients keep changing the cluster");
+  }
+
   private @Nullable String holder() throws SQLException {
     long asked = System.nanoTime();
     mailbox.accept(new Input.LeaseAsked(checks.incrementAndGet()));
@@ -177,8 +199,9 @@ final class Losses {
 
   private boolean mark(String reason, boolean newTimeline, Duration waited) throws SQLException {
     List<Stored> all = session.read(Selection.of(new Effect.Interest("", true))).changed;
+    String writer = options.isOfNode() ? options.node() : "pk";
     List<Transaction.Step> mark =
-        RollbackRecorder.of(options.node(), all, newTimeline, waited, Instant.now());
+        RollbackRecorder.of(writer, all, newTimeline, waited, Instant.now());
     List<SqlStep> steps = new ArrayList<>(List.of(SqlStep.ACCEPT_LOSS));
     if (!mark.isEmpty()) {
       steps.addAll(SqlStep.of(new Transaction(mark), bodies, Map.of()));

@@ -2,11 +2,9 @@ package io.pacekeeper.postgresql.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.store.json.DocumentFormat;
-import io.pacekeeper.store.json.JsonWriter;
+import io.pacekeeper.store.json.JsonObject;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
@@ -19,8 +17,8 @@ import java.util.Map;
 final class Overlay {
   private Overlay() {}
 
-  static ObjectNode write(Map<String, String> values) {
-    ObjectNode json = JsonWriter.empty().node();
+  static JsonObject write(Map<String, String> values) {
+    JsonObject json = new JsonObject();
     values.forEach(
         (key, value) -> json.put(key, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))));
     return json;
@@ -28,10 +26,9 @@ final class Overlay {
 
   static Map<String, String> read(String json) {
     Map<String, String> values = new HashMap<>();
-    for (Map.Entry<String, JsonNode> field :
-        DocumentFormat.parse(json.getBytes(UTF_8)).properties()) {
-      values.put(
-          field.getKey(), new String(Base64.getDecoder().decode(field.getValue().asText()), UTF_8));
+    JsonObject encoded = DocumentFormat.parse(json.getBytes(UTF_8));
+    for (String key : encoded.fields().keySet()) {
+      values.put(key, new String(Base64.getDecoder().decode(encoded.text(key)), UTF_8));
     }
     return values;
   }

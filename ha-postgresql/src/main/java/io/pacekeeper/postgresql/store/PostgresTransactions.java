@@ -132,8 +132,8 @@ final class PostgresTransactions implements SharedTransactions {
     }
   }
 
-  @Override
-  public boolean survivesErrors(Connection transaction) {
+  /** Returns whether the driver lets a transaction go on after an error. */
+  private static boolean survivesErrors(Connection transaction) {
     try {
       return transaction.isWrapperFor(PGConnection.class)
           && transaction.unwrap(PGConnection.class).getAutosave() == AutoSave.ALWAYS;

@@ -3,11 +3,11 @@ package io.pacekeeper.postgresql.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.CheckpointsDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.JsonWriter;
 import io.pacekeeper.store.json.UnknownFields;
 import java.sql.SQLException;
@@ -51,12 +51,12 @@ public final class SqlStep {
     this.deletes = verb.equals("delete");
     this.version = version;
     this.body = body;
-    ObjectNode step = JsonWriter.empty().word("kind", key.kind()).node();
+    JsonObject step = JsonWriter.empty().word("kind", key.kind()).node();
     step.put("do", verb).put("name", key.node()).put("version", version).put("created", created);
     if (body != null) {
       step.put("body", Base64.getEncoder().encodeToString(body.bytes()));
       if (body.document() instanceof CheckpointsDocument saved) {
-        step.put("token", saved.token()).set("values", Overlay.write(saved.values()));
+        step.put("token", saved.token()).put("values", Overlay.write(saved.values()));
       }
     }
     this.json = new String(DocumentFormat.bytes(step), UTF_8);

@@ -1,6 +1,7 @@
 package io.pacekeeper.postgresql.tool;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.internal.StoreUnreachableException;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.AccessDocument;
@@ -133,11 +134,10 @@ public final class PostgresClient implements ClusterClient {
   }
 
   static HaException failure(Database database, SQLException e) {
-    return new HaException(
-        database
-            + (SqlErrors.needsRepair(e) ? " refuses: " : " cannot be reached: ")
-            + SqlErrors.describe(e),
-        e);
+    return SqlErrors.needsRepair(e)
+        ? new HaException(database + " refuses: " + SqlErrors.describe(e), e)
+        : new StoreUnreachableException(
+            database + " cannot be reached: " + SqlErrors.describe(e), e);
   }
 
   @Override
@@ -206,6 +206,11 @@ public final class PostgresClient implements ClusterClient {
     SortedMap<String, AccessDocument.Role> users = new TreeMap<>();
     roles().list().forEach(holder -> users.put(holder.login(), holder.role()));
     return users;
+  }
+
+  @Override
+  public void markLoss() {
+    store.await(layer.markLoss());
   }
 
   public PostgresRoles roles() {

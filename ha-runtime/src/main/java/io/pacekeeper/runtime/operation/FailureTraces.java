@@ -5,6 +5,7 @@ import io.pacekeeper.api.internal.AbandonedFutures;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.runtime.log.RepeatedFailures;
 import io.pacekeeper.runtime.log.SafeLog;
+import java.util.function.Predicate;
 
 /**
  * Logs the exceptions that the operations of resources, such as a start or a health check, throw.
@@ -28,13 +29,27 @@ final class FailureTraces {
     // Do not log an interrupted call as failed, because a stop also interrupts a health check that
     // is doing fine. Log the stack trace anyway: after a timeout, it shows where the call hung.
     String end = call.isInterrupted() ? "was interrupted" : "failed";
-    if (failures.failed(subject(call), thrown.getClass().getName()).news()) {
-      log.warn(FORMAT, cluster, operation.resource(), call.name(), end, thrown);
-    } else {
-      log.debug(FORMAT, cluster, operation.resource(), call.name(), end, thrown);
-    }
+    write(operation.resource(), call.name(), end, thrown, RepeatedFailures.Verdict::news);
     if (operation.operation() == Operation.START || operation.operation() == Operation.PROMOTE) {
       AbandonedFutures.placeOf(thrown).ifPresent(place -> leftAFuture(call, place));
+    }
+  }
+
+  void taskThrew(String resource, Throwable thrown) {
+    // Warn again now and then, because nothing else shows that a poller keeps throwing.
+    write(resource, "a task of its timer", "threw", thrown, it -> it.news() || it.repeats() > 0);
+  }
+
+  private void write(
+      String resource,
+      String what,
+      String end,
+      Throwable thrown,
+      Predicate<RepeatedFailures.Verdict> warns) {
+    if (warns.test(failures.failed(subject(resource, what), thrown.getClass().getName()))) {
+      log.warn(FORMAT, cluster, resource, what, end, thrown);
+    } else {
+      log.debug(FORMAT, cluster, resource, what, end, thrown);
     }
   }
 
@@ -64,10 +79,10 @@ final class FailureTraces {
   }
 
   void returned(OperationCall call) {
-    failures.succeeded(subject(call));
+    failures.succeeded(subject(call.operation().resource(), call.name()));
   }
 
-  private static String subject(OperationCall call) {
-    return call.operation().resource() + " " + call.name();
+  private static String subject(String resource, String what) {
+    return resource + " " + what;
   }
 }

@@ -33,6 +33,7 @@ final class HostedJob implements JobHost {
   private volatile @Nullable Consumer<Boolean> cleanup;
   private volatile @Nullable OpenRuns openRuns;
   private volatile @Nullable Consumer<Duration> asking;
+  private volatile @Nullable OwnRuns service;
   private volatile boolean needsThread;
   private volatile boolean paused;
   private volatile boolean tied;
@@ -92,6 +93,11 @@ final class HostedJob implements JobHost {
   @Override
   public void hasOpenTimes(long count) {
     mailbox.accept(new Input.JobHasOpenTimes(id, token, count));
+  }
+
+  @Override
+  public void runFailed(Instant dueTime, String error, boolean timedOut) {
+    mailbox.accept(new Input.JobFailed(id, token, dueTime, error, timedOut));
   }
 
   @Override
@@ -186,6 +192,25 @@ final class HostedJob implements JobHost {
     return timer instanceof SystemTimer real
         ? real.runs().submit(run)
         : JobHost.super.begin(timer, run);
+  }
+
+  /** Sets the activation of the service for which the next run is permitted; null for none. */
+  void runsFor(@Nullable OwnRuns runs) {
+    service = runs;
+  }
+
+  @Override
+  public boolean enterService(Runnable interrupt) {
+    OwnRuns runs = service;
+    return runs == null || runs.enter(interrupt);
+  }
+
+  @Override
+  public void leaveService() {
+    OwnRuns runs = service;
+    if (runs != null) {
+      runs.leave();
+    }
   }
 
   @Override

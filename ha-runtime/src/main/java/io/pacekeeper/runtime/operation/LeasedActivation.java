@@ -7,7 +7,6 @@ import io.pacekeeper.api.Checkpoints;
 import io.pacekeeper.api.OperationDefinition;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
-import io.pacekeeper.api.ServiceTimer;
 import io.pacekeeper.api.internal.ActivationTimer;
 import io.pacekeeper.api.internal.BodyHost;
 import io.pacekeeper.api.internal.JobHost;
@@ -30,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** An activation that is valid only while the node has its lease. */
@@ -48,6 +48,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   private final HostedJob job;
   private final NodeCheckpoints.@Nullable Handle checkpoints;
   private final ActivationTimer timer;
+  private final OwnRuns ownRuns;
   private volatile @Nullable Runnable onEndTold;
   private volatile @Nullable Duration longStopTimeout;
   private volatile @Nullable Long stopEndsAtNanos;
@@ -58,7 +59,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
    *
    * @param granting the start or the promotion that grants the permission
    * @param threads runs the actions that wait for the end of the permission
-   * @param timer runs the tasks of the activation's own timer
+   * @param timer creates the activation's own timer
    * @param publishedOnNode how many characters the services of this node have published
    */
   LeasedActivation(
@@ -66,7 +67,7 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
       Effect.RunOperation granting,
       OperationWatchdog watchdog,
       TaskThreads threads,
-      ServiceTimer timer,
+      Function<Activation, ActivationTimer> timer,
       Observers observers,
       AtomicInteger publishedOnNode,
       NodeCheckpoints.@Nullable Handle checkpoints,
@@ -76,7 +77,8 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
     this.granting = granting;
     this.watchdog = watchdog;
     this.threads = threads;
-    this.timer = new ActivationTimer(timer);
+    this.timer = timer.apply(this);
+    this.ownRuns = new OwnRuns(this.timer);
     this.mailbox = mailbox;
     this.job =
         new HostedJob(
@@ -344,6 +346,10 @@ final class LeasedActivation implements Activation, JobHost.Source, BodyHost, St
   @Override
   public HostedJob jobHost() {
     return job;
+  }
+
+  OwnRuns ownRuns() {
+    return ownRuns;
   }
 
   /** Its stop or demotion has returned. */

@@ -38,9 +38,6 @@ public interface SharedTransactions {
   /** Makes a transaction unable to commit. */
   void fail(Connection transaction);
 
-  /** Returns whether the driver lets a transaction go on after an error. Does not block. */
-  boolean survivesErrors(Connection transaction);
-
   /**
    * Ends a transaction that still has the lock, and returns the committed values; nothing if they
    * are not known in time.

@@ -9,6 +9,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.ServiceTimer;
+import io.pacekeeper.api.internal.ActivationTimer;
 import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.core.controller.AgentResult.Found;
 import io.pacekeeper.core.controller.Callback;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -72,13 +74,23 @@ public final class ThreadedOperationRunner implements OperationRunner {
    */
   private static final class ActiveResource {
     final LeasedActivation activation;
+
+    /** The service in whose class this job is declared, or null. */
+    final @Nullable String service;
+
     volatile @Nullable ResourceAgent agent;
 
     /** The permission to be promoted, or null. */
     volatile @Nullable LeasedActivation promotion;
 
-    ActiveResource(LeasedActivation activation) {
+    ActiveResource(LeasedActivation activation, @Nullable Resource code) {
       this.activation = activation;
+      this.service = code == null ? null : code.definition().handling().service();
+    }
+
+    /** Returns the permission to be promoted if there is one, or else that to be active. */
+    LeasedActivation latest() {
+      return Objects.requireNonNullElse(promotion, activation);
     }
   }
 
@@ -135,7 +147,8 @@ public final class ThreadedOperationRunner implements OperationRunner {
     if (activates(operation)) {
       // Created here, not on the operation's thread, so that a revocation finds it from now on.
       active.computeIfAbsent(
-          operation.resource(), resource -> new ActiveResource(activation(operation, mailbox)));
+          operation.resource(),
+          resource -> new ActiveResource(activation(operation, mailbox), resources.get(resource)));
     } else if (operation.operation() == Operation.PROMOTE) {
       ActiveResource promoted = active.get(operation.resource());
       if (promoted != null) {
@@ -155,7 +168,11 @@ public final class ThreadedOperationRunner implements OperationRunner {
     ActiveResource started = active.get(granting.resource());
     var own = checkpoints.of(granting, started == null ? null : started.activation, mailbox);
     // The tasks of a promotion are tasks of the start, too, so that the stop waits for them.
-    ServiceTimer timer = started == null ? threads.timer() : started.activation.timer();
+    ServiceTimer enclosing = started == null ? threads.timer() : started.activation.timer();
+    Resource code = resources.get(granting.resource());
+    boolean job = code != null && code.definition().handling().job();
+    Function<Activation, ActivationTimer> timer =
+        owner -> new ActivationTimer(enclosing, new TaskFailures(owner, traces, job));
     return new LeasedActivation(
         log, granting, watchdog, threads, timer, observers, published, own, mailbox);
   }
@@ -169,6 +186,11 @@ public final class ThreadedOperationRunner implements OperationRunner {
   public void tellJob(Effect.ToJob news) {
     ActiveResource job = active.get(news.resource());
     if (job != null && job.activation.token() == news.token()) {
+      if (news instanceof Effect.RunPermitted && job.service != null) {
+        // Shards have numbers in their names, so none is found: a run belongs to no single shard.
+        ActiveResource service = active.get(job.service);
+        job.activation.jobHost().runsFor(service == null ? null : service.latest().ownRuns());
+      }
       job.activation.jobHost().tell(news);
     }
   }
@@ -180,9 +202,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
 
   private @Nullable Checkpoints checkpointsOf(String instance) {
     ActiveResource one = active.get(instance);
-    return one == null
-        ? null
-        : Objects.requireNonNullElse(one.promotion, one.activation).checkpointsOrNull();
+    return one == null ? null : one.latest().checkpointsOrNull();
   }
 
   /** Returns what tells a halt where the resources are. */
@@ -456,6 +476,7 @@ public final class ThreadedOperationRunner implements OperationRunner {
           return permission.denial(operation);
         }
         long began = threads.timer().nanoTime();
+        stopping.latest().ownRuns().interruptAll();
         agent.stop();
         new TimerTasks(stopping.activation, call, observers.operations()).end();
         slowStops.stopped(operation, Duration.ofNanos(threads.timer().nanoTime() - began));
@@ -507,6 +528,9 @@ public final class ThreadedOperationRunner implements OperationRunner {
         return permission.denial(operation);
       }
       long began = threads.timer().nanoTime();
+      if (promotion != null) {
+        promotion.ownRuns().interruptAll();
+      }
       agent.demote();
       if (promotion != null) {
         new TimerTasks(promotion, call, observers.operations()).end();

@@ -9,7 +9,8 @@ import java.util.List;
 /**
  * Ends the tasks of an activation's timer after a stop or demotion, so that none is still running
  * when the service starts on another node. This is part of the stop or demotion, and must finish
- * within that operation's timeout.
+ * within that operation's timeout. The {@linkplain OwnRuns runs of the service's jobs} count as
+ * such tasks.
  *
  * <p>A service cannot reliably do this itself. The future of a cancelled task reports that it is
  * done even while the task is still running, and that task can schedule another one.

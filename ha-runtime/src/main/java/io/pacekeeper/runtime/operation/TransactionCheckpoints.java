@@ -76,11 +76,6 @@ final class TransactionCheckpoints implements JobHost.Transactions {
   }
 
   @Override
-  public boolean survivesErrors(Connection transaction) {
-    return store.survivesErrors(transaction);
-  }
-
-  @Override
   public Optional<Map<String, String>> settle(Duration timeout) {
     mayBeOpen = false;
     Optional<Map<String, String>> committed = store.settle(instance, token, timeout);

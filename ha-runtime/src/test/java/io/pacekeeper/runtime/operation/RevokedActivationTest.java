@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActivationEndedException;
 import io.pacekeeper.api.Operation;
+import io.pacekeeper.api.internal.ActivationTimer;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.runtime.log.LogContext;
@@ -53,7 +54,7 @@ class RevokedActivationTest extends OperationRunnerFixture {
             start("ledger", 7),
             watchdog,
             threads,
-            threads.timer(),
+            _ -> new ActivationTimer(threads.timer(), _ -> {}),
             new Observers(),
             new AtomicInteger(),
             null,

@@ -64,7 +64,7 @@ class JobStopsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"node1", "node2"})
-  void aMoveWaitsForTheRunAndStoresItsEnd(String home) {
+  void aMoveWaitsForTheRunBeforeItIsRepeated(String home) {
     runOn(home, daily(this::query));
 
     cluster.admin().standby(home).apply();
@@ -74,12 +74,13 @@ class JobStopsTest {
         .asString()
         .contains("waits for its run", "pk fence node " + home);
     assertThat(cluster.activeOn("web")).hasSize(1).doesNotContain(home);
+    assertThat(runs).hasSize(1);
 
     answer.complete(true);
     cluster.awaitMove("job", home);
     cluster.advance(ofSeconds(5));
+    assertThat(runs).as("the interrupted run and its repetition").hasSize(2);
     assertThat(stored().last().result()).isEqualTo(Result.SUCCEEDED);
-    assertThat(runs).hasSize(1);
     assertThat(warnings()).isEmpty();
   }
 
@@ -175,7 +176,7 @@ class JobStopsTest {
   }
 
   @Test
-  void aRunThatIgnoresItsTimeoutIsNamedAndMaySucceed() {
+  void aRunThatIgnoresItsTimeoutIsNamedAndFails() {
     runOn("node2", daily(this::query).timeout(ofSeconds(30)));
 
     cluster.advance(ofMinutes(1));
@@ -183,8 +184,8 @@ class JobStopsTest {
 
     answer.complete(true);
     cluster.advance(ofSeconds(1));
-    assertThat(stored().last().result()).isEqualTo(Result.SUCCEEDED);
-    assertThat(warnings()).isEmpty();
+    assertThat(stored().last().result()).isEqualTo(Result.FAILED);
+    assertThat(warnings()).noneMatch(it -> it.contains("goes on after its timeout"));
   }
 
   @Test

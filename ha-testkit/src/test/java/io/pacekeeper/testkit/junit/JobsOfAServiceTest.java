@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.Role;
 import io.pacekeeper.api.annotation.Clone;
@@ -17,6 +18,7 @@ import io.pacekeeper.api.annotation.Promote;
 import io.pacekeeper.api.annotation.Shards;
 import io.pacekeeper.api.annotation.Start;
 import io.pacekeeper.api.annotation.Stop;
+import io.pacekeeper.api.status.Warning;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.jobs.JobRun;
@@ -178,10 +180,13 @@ class JobsOfAServiceTest {
     AtomicBoolean asked = new AtomicBoolean();
     work =
         run -> {
-          while (!asked.get() && !run.isAskedToEnd()) {
-            run.activation().timer().pause(Duration.ofMillis(100));
+          try {
+            while (!asked.get() && !run.isAskedToEnd()) {
+              run.activation().timer().pause(Duration.ofMillis(100));
+            }
+          } finally {
+            asked.set(run.isAskedToEnd() || asked.get());
           }
-          asked.set(true);
         };
     String node = start(kind);
 
@@ -299,6 +304,54 @@ class JobsOfAServiceTest {
 
     cluster.rollOut(node -> node.resource(new Ledger()));
     assertThat(awaitRun()).isEqualTo(cluster.awaitActive("ledger"));
+  }
+
+  private void assertWaitsForTheRollout(String node) {
+    cluster.advance(ofMinutes(2));
+    ClusterStatus status = cluster.node(node).status();
+    assertThat(status.health()).as(status.toText()).isEqualTo(ClusterStatus.Health.HEALTHY);
+    assertThat(status.warningDetails())
+        .filteredOn(warning -> warning.text().contains("job statement does not run"))
+        .extracting(Warning::kind)
+        .containsExactly(Warning.Kind.ROLLOUT);
+  }
+
+  @ParameterizedTest(name = "it was turned off: {0}")
+  @ValueSource(booleans = {false, true})
+  void theWaitOfANewJobIsARolloutAndNoFailure(boolean turnedOff) {
+    cluster.start(node -> {
+      node.resource(AnnotatedResource.of(new Ledger()));
+      if (turnedOff) {
+        node.resource(Resource.turnedOffJob("statement"));
+      }
+    });
+    cluster.awaitActive("ledger");
+
+    assertWaitsForTheRollout(cluster.addNode(node -> node.resource(new Ledger())));
+  }
+
+  @Test
+  void soIsThatOfAJobThatAReleaseRemoves() {
+    String home = start("single");
+    String updated = cluster.addNode(node -> node.resource(AnnotatedResource.of(new Ledger())));
+
+    for (String old : List.of("node1", "node2", "node3")) {
+      cluster.admin().ban("ledger", old).apply();
+    }
+
+    assertThat(cluster.awaitMove("ledger", home)).isEqualTo(updated);
+    assertWaitsForTheRollout(updated);
+  }
+
+  @Test
+  void aJobThatCannotRunBesideItsServiceIsMissingAlsoDuringARollout() {
+    String home = start("single");
+    cluster.addNode(node -> node.resource(AnnotatedResource.of(new Ledger())));
+
+    cluster.admin().ban("statement", home).apply();
+    cluster.advance(ofMinutes(2));
+
+    assertThat(cluster.node(home).status().health()).isEqualTo(ClusterStatus.Health.FAILED);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.pacekeeper.testkit.junit;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.Job;
@@ -13,6 +14,7 @@ import io.pacekeeper.jobs.status.JobLedger.Reason;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -81,11 +83,14 @@ class JobsThatReturnEarlyTest {
     assertThat(cluster.node("node1").status().warnings())
         .singleElement()
         .asString()
-        .containsSubsequence("may have done some or all of the work", "--open");
+        .containsSubsequence(
+            "may have done some or all of the work", "--open", "idempotent, set repeatInterrupted");
   }
 
-  private static void assertSucceededAtOnce(JobLedger ledger) {
-    assertThat(ledger.runs()).extracting(JobLedger.Entry::result).containsExactly(Result.SUCCEEDED);
+  private static void assertTimedOut(JobLedger.Entry run) {
+    assertThat(run.result()).isEqualTo(Result.FAILED);
+    assertThat(run.causes().getFirst())
+        .containsSubsequence("it timed out", "some or all of its work", "raise timeout");
   }
 
   @Test
@@ -156,17 +161,19 @@ class JobsThatReturnEarlyTest {
   }
 
   @ParameterizedTest(name = "a run of {0} s")
-  @CsvSource({"60, SUCCEEDED", "78, INTERRUPTED", "83, SUCCEEDED"})
-  void aRunThatNeverLooksHasEndedEarlyOnlyWithinTenSecondsOfItsInterrupt(
-      int seconds, Result result) {
+  @CsvSource({"60, SUCCEEDED", "78, INTERRUPTED", "300, INTERRUPTED"})
+  void aRunThatNeverLooksSucceedsOnlyIfItEndsBeforeItsInterrupt(int seconds, Result result) {
     JobLedger ledger = moveDuring(invoices(run -> workDespiteInterrupts(run, seconds)));
 
     assertThat(ledger.runs()).extracting(JobLedger.Entry::result).containsExactly(result);
+    assertThat(ledger.runs().getFirst().causes())
+        .allMatch(
+            cause -> cause.contains("all of its work") && cause.contains("raise stopTimeout"));
   }
 
   @ParameterizedTest(name = "in a grace period: {0}")
   @ValueSource(booleans = {false, true})
-  void aRunThatSwallowsItsOwnTimeoutSucceeds(boolean inGrace) {
+  void aRunThatSwallowsItsOwnTimeoutHasFailed(boolean inGrace) {
     Job job = invoices(run -> sendWhile(run, own -> !own.isAskedToEnd())).timeout(ofSeconds(40));
     cluster.start(node -> node.resource(job.build()));
     cluster.await(() -> sent.get() > 0);
@@ -178,26 +185,41 @@ class JobsThatReturnEarlyTest {
     }
     cluster.advance(ofMinutes(2));
 
-    assertSucceededAtOnce(ledger());
+    assertTimedOut(ledger().runs().getFirst());
+    assertThat(ledger().open()).extracting(OpenTimes::reason).containsExactly(Reason.FAILED);
   }
 
   @Test
-  void aRunThatSwallowsItsOwnTimeoutDuringAStopSucceedsToo() {
-    Job job = invoices(run -> workDespiteInterrupts(run, 43)).timeout(ofSeconds(40)).retries(3);
+  void aRunThatIgnoresItsTimeoutDuringAStopIsRetriedAsIfItHadThrown() {
+    Job job = invoices(run -> workDespiteInterrupts(run, 60)).timeout(ofSeconds(40)).retries(1);
 
-    assertSucceededAtOnce(moveDuring(job));
+    assertThat(moveDuring(job).runs())
+        .hasSize(2)
+        .allSatisfy(JobsThatReturnEarlyTest::assertTimedOut);
   }
 
-  @Test
-  void retriesDoNotRepeatARunThatEndsEarlyAfterItsTimeout() {
-    Job.Body body =
-        run -> {
-          while (!run.isAskedToEnd()) {
-            workDespiteInterrupts(run, 43);
-          }
+  @ParameterizedTest
+  @ValueSource(strings = {"makesUpForEarlier", "fixedDelay", "catchUp = 0"})
+  void aTimeoutIsABudgetIfTheNextRunGoesOn(String option) {
+    Job.Body body = run -> sendWhile(run, any -> true);
+    Job job =
+        switch (option) {
+          case "makesUpForEarlier" -> invoices(body).makesUpForEarlier(true);
+          case "fixedDelay" -> Job.fixedDelay("invoices", Duration.ofDays(30), body);
+          default -> invoices(body).catchUp(0);
         };
+    cluster.start(node -> node.resource(job.timeout(ofSeconds(40)).build()));
 
-    assertOpen(moveDuring(invoices(body).timeout(ofSeconds(40)).retries(3)));
+    cluster.advance(ofMinutes(1));
+
+    assertThat(ledger().runs())
+        .extracting(JobLedger.Entry::result, JobLedger.Entry::causes)
+        .containsExactly(tuple(Result.SUCCEEDED, List.of("it met its timeout")));
+  }
+
+  @Test
+  void aStopIsNoBudget() {
+    assertOpen(moveDuring(invoices(run -> sendWhile(run, any -> true)).makesUpForEarlier(true)));
   }
 
   @Test

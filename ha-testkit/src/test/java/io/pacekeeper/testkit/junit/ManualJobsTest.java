@@ -86,6 +86,19 @@ class ManualJobsTest {
   }
 
   @Test
+  void aManualRunThatHangsWarnsAfterFiveMinutes() {
+    start(Job.cron("report", "@manual", run -> run.activation().timer().pause(ofMinutes(7))));
+    cluster.admin().runJob("report").apply();
+
+    cluster.advance(ofMinutes(4));
+    assertThat(warnings()).isEmpty();
+    cluster.advance(ofMinutes(2));
+    assertThat(warnings()).singleElement().asString().contains("has not ended", "a timeout");
+    cluster.advance(ofMinutes(2));
+    assertThat(warnings()).isEmpty();
+  }
+
+  @Test
   void aTestCannotWaitForItsNextRun() {
     start(job("@manual"));
 

@@ -127,6 +127,10 @@ public final class LocalJobs {
       table.markChanged();
     } else if (news instanceof Input.JobHasOpenTimes open) {
       openTimes.put(service, open.count());
+    } else if (news instanceof Input.JobFailed run) {
+      table.out.publish(
+          new ClusterEvent.JobFailed(
+              table.node, service.id, run.dueTime(), run.error(), run.timedOut()));
     } else if (news instanceof Input.StopAwaitsRun awaits) {
       awaited.put(service, awaits.dueTime());
     } else if (news instanceof Input.JobAsksForRestart) {

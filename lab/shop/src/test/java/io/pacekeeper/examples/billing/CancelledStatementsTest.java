@@ -14,6 +14,7 @@ import io.pacekeeper.programs.TcpProxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AutoClose;
@@ -40,6 +41,9 @@ class CancelledStatementsTest {
   private String options = "";
   private List<String> charged;
 
+  /** Without a budget, the timeout alone prevents the commit. */
+  private boolean budget = true;
+
   /** Returns what a transaction throws in a job with a short timeout. */
   private Throwable thrownBy(DataSource source, Runnable work) throws Exception {
     assumeTrue(PostgresServer.installed(), "PostgreSQL is not installed");
@@ -53,6 +57,7 @@ class CancelledStatementsTest {
                 run ->
                     thrown.complete(
                         catchThrowable(() -> template.executeWithoutResult(status -> work.run()))))
+            .makesUpForEarlier(budget)
             .timeout(ofSeconds(2));
     try (PostgresServer database = new PostgresServer();
         TcpProxy proxy = new TcpProxy(database.address())) {
@@ -135,7 +140,7 @@ class CancelledStatementsTest {
   }
 
   @Test
-  void aTransactionThatWasBetweenStatementsCommits() throws Exception {
+  void aTransactionThatWasBetweenStatementsCommitsIfTheTimeoutIsABudget() throws Exception {
     Runnable deaf =
         () -> {
           sql("insert into charge values (1)");
@@ -144,6 +149,19 @@ class CancelledStatementsTest {
 
     assertThat(thrownBy(pool, deaf)).isNull();
     assertThat(charged).containsExactly("1");
+  }
+
+  @Test
+  void otherwiseItIsRolledBackAlthoughItIsNotOfTheJobsMethod() throws Exception {
+    budget = false;
+    Runnable swallowing =
+        () -> {
+          sql("insert into charge values (1)");
+          var _ = catchThrowable(new CountDownLatch(1)::await);
+        };
+
+    assertThat(thrownBy(pool, swallowing)).hasMessageContaining("raise timeout");
+    assertThat(charged).isEmpty();
   }
 
   private void sql(String statement) {

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 
@@ -81,14 +80,10 @@ final class JobAccount {
     Attempt attempt = begin(run);
     End end = End.THREW;
     ServiceTimer timer = run.activation().timer();
-    AtomicReference<Instant> interrupted = new AtomicReference<>(Instant.MAX);
-    try (var registration = run.onCancel(() -> interrupted.set(timer.now()))) {
+    try {
       work.run(run);
       // These jobs have no timeout, so each interrupt comes from a stop.
-      boolean early =
-          CurrentRun.hasLostPermission(run)
-              && !interrupted.get().isBefore(timer.now().minusSeconds(10));
-      end = early ? End.GAVE_UP : End.COMPLETED;
+      end = CurrentRun.hasLostPermission(run) ? End.GAVE_UP : End.COMPLETED;
     } catch (InterruptedException e) {
       end = End.GAVE_UP;
       throw e;
