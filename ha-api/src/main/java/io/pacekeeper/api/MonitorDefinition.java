@@ -9,8 +9,9 @@ import java.util.Objects;
  * @param interval the time between the end of one check and the beginning of the next
  * @param timeout the timeout of a check; a check that exceeds it has failed
  * @param onFail what the cluster does if a check fails
- * @param role the role in which instances are checked: {@link Role#PROMOTED} for promoted ones,
- *     {@link Role#STARTED} for all others, as in Pacemaker
+ * @param role the role in which instances are checked. {@link Role#STARTED} includes the primary of
+ *     a Java service that has no monitor for {@link Role#PROMOTED}. For an external agent it never
+ *     does, as in Pacemaker
  */
 public record MonitorDefinition(Duration interval, Duration timeout, OnFail onFail, Role role) {
   public MonitorDefinition {
@@ -28,12 +29,15 @@ public record MonitorDefinition(Duration interval, Duration timeout, OnFail onFa
     Objects.requireNonNull(role, "role");
   }
 
-  /** Creates a monitor of instances that are not promoted. */
+  /** Creates a monitor with the role {@link Role#STARTED}. */
   public MonitorDefinition(Duration interval, Duration timeout, OnFail onFail) {
     this(interval, timeout, onFail, Role.STARTED);
   }
 
-  /** Returns whether this monitor applies to an instance that is, or is not, promoted. */
+  /**
+   * Returns whether this monitor is declared for an instance that is, or is not, promoted. {@link
+   * ResourceDefinition#monitorsFor} returns the monitors that check it.
+   */
   public boolean isFor(boolean promoted) {
     return promoted == (role == Role.PROMOTED);
   }

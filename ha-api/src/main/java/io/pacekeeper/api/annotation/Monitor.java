@@ -51,9 +51,9 @@ public @interface Monitor {
   OnFail onFail() default OnFail.RESTART;
 
   /**
-   * The role in which instances are checked: {@link Role#PROMOTED} for promoted ones, {@link
-   * Role#STARTED} for all others. Default {@link Role#STARTED}, so <b>by default a primary is not
-   * checked</b>.
+   * The role in which instances are checked: {@link Role#PROMOTED} for the primary, and {@link
+   * Role#UNPROMOTED} for the replicas. The default checks the replicas, and also the primary unless
+   * another monitor is declared for it.
    */
   Role role() default Role.STARTED;
 

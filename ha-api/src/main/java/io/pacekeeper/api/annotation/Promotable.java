@@ -12,8 +12,8 @@ import java.lang.annotation.Target;
  * of a replicated database. The class needs a {@link Promote} and a {@link Demote} method. Add
  * {@link Clone} to change how many instances there are.
  *
- * <p>A plain {@link Monitor} checks only the replicas. To check the primary, too, add a second
- * annotation with {@code role = Role.PROMOTED}.
+ * <p>A plain {@link Monitor} checks the primary and the replicas. If it sets the promotion score,
+ * let it do so only in a replica.
  */
 @Documented
 @Inherited

@@ -4,9 +4,10 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records on which node a service was last promoted, and thus which node has the newest data. If
- * all instances go down, the next promotion waits for that node. The node's own report cannot serve
- * as this record, because it is replaced when the node's JVM restarts.
+ * Records on which node a service was last promoted, and thus which node has the newest data. The
+ * node's own report cannot serve as this record, because it is replaced when the node's JVM
+ * restarts. The two fields of the wait repeat what follows from the {@link ReplicaScores}, for a DC
+ * of 0.11.0.
  *
  * <p>See {@code docs/design/failures.md#the-last-primary}.
  *

@@ -3,7 +3,6 @@ package io.pacekeeper.examples.store;
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.ActiveInstance;
 import io.pacekeeper.api.HaNode;
-import io.pacekeeper.api.Role;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.annotation.Demote;
 import io.pacekeeper.api.annotation.HaResource;
@@ -73,7 +72,6 @@ public class ReplicatedStore {
   }
 
   @Monitor(interval = "1s")
-  @Monitor(interval = "1s", role = Role.PROMOTED)
   public boolean works(Activation activation) {
     if (promotion == null) {
       activation.promotionScore(journal.size());

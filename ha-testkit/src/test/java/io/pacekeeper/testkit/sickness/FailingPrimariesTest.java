@@ -367,12 +367,16 @@ class FailingPrimariesTest {
 
   @Tag("slow")
   @Test
-  void theLossOfThePrimarysNodePromotesWhatIsLeft() {
+  void theLossOfThePrimarysNodePromotesWhatIsLeftAfterFiveMinutes() {
     start(Layout.ALONE::services, 1000, 990, 10);
     shop.ailments.addAll(List.of("check db node2", "start db node2"));
     shop.pass(30);
 
     shop.cluster.crash("node1");
+    shop.pass(300);
+    assertThat(shop.failovers).isEmpty();
+    assertThat(shop.status().toText())
+        .contains("its instance on node2, whose last score was 990", "node3, whose score is 10");
     shop.pass(30);
 
     assertThat(shop.failovers).containsExactly("node3");

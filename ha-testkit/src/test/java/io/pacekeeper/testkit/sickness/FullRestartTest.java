@@ -3,6 +3,7 @@ package io.pacekeeper.testkit.sickness;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.testkit.sickness.FailingPrimariesTest.Layout;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,7 @@ class FullRestartTest {
     assertThat(shop.failovers).isEmpty();
     assertThat(shop.status().toText())
         .contains(WAITS)
+        .containsPattern("node1 +OFFLINE")
         .contains("the replica on node2 lacks, run pk resource move db node2 --promoted");
 
     shop.pass(60);
@@ -165,6 +167,61 @@ class FullRestartTest {
     shop.pass(30);
 
     assertThat(shop.failovers).containsExactly("node3");
+  }
+
+  @Test
+  void theRoleDoesNotPassDownWhenTheHostsAreShutDownInTurn() {
+    start(Layout.ALONE);
+    shop.demotionResetsScore = true;
+    for (String node : List.of("node1", "node2", "node3")) {
+      shop.cluster.node(node).close();
+      shop.pass(40);
+    }
+    shop.pass(600);
+
+    List.of("node3", "node2", "node1").forEach(node -> restart(node, 40));
+
+    assertThat(shop.failovers).containsExactly("node2", "node1");
+  }
+
+  @Test
+  void aNewNameWithoutTheServiceDoesNotEndTheWait() {
+    start(Layout.ALONE);
+    endAll(/* crash= */ true);
+    restart("node3", 40);
+
+    shop.cluster.addNode(node -> {});
+    shop.cluster.addNode(node -> {});
+    shop.pass(60);
+
+    assertThat(shop.failovers).isEmpty();
+  }
+
+  @Test
+  void aDisabledServiceKeepsNoNodeFromBeingForgotten() {
+    start(Layout.ALONE);
+    shop.cluster.admin().disable("db").applyAndWait(ofSeconds(60));
+
+    shop.cluster.node("node1").close();
+    shop.pass(60);
+
+    assertThat(shop.status().health()).isEqualTo(ClusterStatus.Health.HEALTHY);
+  }
+
+  @Test
+  void theRoleWaitsForALastPrimaryWhoseNodeWasForgottenDuringADisable() {
+    start(Layout.ALONE);
+    shop.cluster.admin().disable("db").applyAndWait(ofSeconds(60));
+    shop.cluster.node("node1").close();
+    shop.pass(600);
+
+    shop.cluster.admin().enable("db").apply();
+    shop.pass(200);
+    assertThat(shop.status().toText()).contains(WAITS, "bring node1 back");
+    restart("node1", 10);
+
+    assertThat(shop.hasPrimary()).isTrue();
+    assertThat(shop.failovers).isEmpty();
   }
 
   @Test

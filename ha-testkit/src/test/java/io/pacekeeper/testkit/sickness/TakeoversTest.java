@@ -167,6 +167,7 @@ class TakeoversTest {
     shop.startSeconds.put("db node2", 10);
     shop.cluster.node("node2").close();
     shop.restart("node2");
+    shop.pass(1);
 
     shop.cluster.node("node1").close();
     shop.pass(60);

@@ -1,6 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
-import io.pacekeeper.api.MonitorDefinition;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.resources.LocalResources.Conditions;
 import io.pacekeeper.core.controller.resources.ResourceMonitors.Recurring;
@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class MonitorQueue {
   /**
-   * The next run of a health check. {@code position} is the check's index in the resource's
-   * definition, and breaks ties in the queue. It is a copy, because the index can change and the
-   * sort key of a queued entry must not.
+   * The next run of a health check. {@code position} is the check's index among those of its role,
+   * and breaks ties in the queue. It is a copy, because the index can change and the sort key of a
+   * queued entry must not.
    */
   record Due(long atNanos, LocalResource service, Recurring monitor, int position) {
     /**
@@ -61,7 +61,7 @@ final class MonitorQueue {
    * primary.
    */
   void restart(LocalResource service, Moment now, Conditions given) {
-    List<MonitorDefinition> defined = given.definition(service).monitors();
+    ResourceDefinition defined = given.definition(service);
     for (Recurring monitor : service.monitors.restart(defined, service.isPromoted(), now)) {
       schedule(service, monitor, now);
     }
@@ -79,7 +79,7 @@ final class MonitorQueue {
       if (service.phase() != Phase.STARTED) {
         continue;
       }
-      List<MonitorDefinition> defined = given.definition(service).monitors();
+      ResourceDefinition defined = given.definition(service);
       if (!service.monitors.follows(defined)) {
         changed = true;
         long unchecked = now.nanos() - service.monitors.checkedNanos();

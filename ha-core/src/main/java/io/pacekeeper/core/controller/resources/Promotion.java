@@ -1,5 +1,6 @@
 package io.pacekeeper.core.controller.resources;
 
+import io.pacekeeper.api.Score;
 import io.pacekeeper.core.document.PromotionState;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,9 @@ final class Promotion {
 
   /** The last score that the service has set as a replica, in any run. */
   private @Nullable Integer replicaScore;
+
+  /** Whether it has been promoted, and has set no score as a replica since. */
+  private boolean leads;
 
   /** Whether a command has forbidden the role here since the last promotion. */
   private boolean renounced;
@@ -52,6 +56,17 @@ final class Promotion {
 
   @Nullable Integer replicaScore() {
     return replicaScore;
+  }
+
+  /** Returns whether it was last the primary, but in an earlier incarnation. */
+  boolean wasPrimary() {
+    return leads && token == 0;
+  }
+
+  /** Takes over what an earlier incarnation knew of the data, but none of its rights. */
+  void inherit(Promotion former) {
+    replicaScore = former.replicaScore;
+    leads = former.leads;
   }
 
   /** Returns whether the score forbids a promotion. */
@@ -87,6 +102,7 @@ final class Promotion {
   void begin(long orderedToken) {
     promoted = true;
     token = orderedToken;
+    leads = true;
     renounced = false;
   }
 
@@ -110,13 +126,20 @@ final class Promotion {
     }
   }
 
-  /** The service has set its score. Returns whether that changes the report. */
-  boolean scored(int next) {
+  /**
+   * The service has set its score. Returns whether that changes the report.
+   *
+   * @param demoting whether its demotion is running, so that the score is that of a replica
+   */
+  boolean scored(int next, boolean demoting) {
     boolean news = !Integer.valueOf(next).equals(score);
     scoreIsFormer = false;
     scoreAsPrimary = promoted ? Math.max(scoreAsPrimary, scoreOrDefault()) : scoreAsPrimary;
     score = next;
-    replicaScore = promoted ? replicaScore : Integer.valueOf(next);
+    if (!promoted || (demoting && next < Score.INFINITY)) {
+      replicaScore = next;
+      leads = promoted;
+    }
     return news;
   }
 

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.controller.resources;
 
 import io.pacekeeper.api.MonitorDefinition;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.controller.Moment;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,8 +26,8 @@ final class ResourceMonitors {
     }
 
     /**
-     * Returns the monitor's index in the resource's definition. Monitors that are due at the same
-     * time run in this order.
+     * Returns the monitor's index among those of its role. Monitors that are due at the same time
+     * run in this order.
      */
     int position() {
       return position;
@@ -75,8 +76,8 @@ final class ResourceMonitors {
     return current.contains(monitor);
   }
 
-  boolean follows(List<MonitorDefinition> monitors) {
-    return defined.equals(monitors);
+  boolean follows(ResourceDefinition resource) {
+    return defined.equals(resource.monitors());
   }
 
   long checkedNanos() {
@@ -87,26 +88,24 @@ final class ResourceMonitors {
    * Replaces all health checks, because the resource has started, or has become or ceased to be the
    * primary. Returns the new checks.
    */
-  List<Recurring> restart(List<MonitorDefinition> monitors, boolean isPromoted, Moment now) {
+  List<Recurring> restart(ResourceDefinition resource, boolean isPromoted, Moment now) {
     current = List.of();
     promoted = isPromoted;
     checkedNanos = now.nanos();
-    return follow(monitors);
+    return follow(resource);
   }
 
   /**
    * Applies changed definitions of health checks, and keeps each check whose interval is unchanged.
    * Returns the checks that were added, which the caller must schedule.
    */
-  List<Recurring> follow(List<MonitorDefinition> monitors) {
+  List<Recurring> follow(ResourceDefinition resource) {
+    List<MonitorDefinition> monitors = resource.monitorsFor(promoted);
     List<Recurring> former = new ArrayList<>(current);
     List<Recurring> next = new ArrayList<>();
     List<Recurring> added = new ArrayList<>();
     for (int position = 0; position < monitors.size(); position++) {
       MonitorDefinition definition = monitors.get(position);
-      if (!definition.isFor(promoted)) {
-        continue;
-      }
       Recurring monitor = removeSame(former, definition);
       if (monitor == null) {
         monitor = new Recurring(position, definition);
@@ -117,7 +116,7 @@ final class ResourceMonitors {
       }
       next.add(monitor);
     }
-    defined = monitors;
+    defined = resource.monitors();
     current = List.copyOf(next);
     return added;
   }

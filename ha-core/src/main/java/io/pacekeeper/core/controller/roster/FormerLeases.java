@@ -49,12 +49,14 @@ final class FormerLeases {
    */
   List<Transaction.Step> deletions(Documents documents, Set<String> listed, Moment now) {
     settle(documents.all(Kind.LEASE), now);
-    List<Stored> former = new ArrayList<>(documents.all(Kind.LEASE));
-    former.removeIf(lease -> !isAllThatIsLeft(documents, lease, listed));
-    former.sort(Comparator.comparingLong(Stored::modified));
-    List<Stored> needless = new ArrayList<>(former.subList(0, Math.max(0, former.size() - KEPT)));
-
-    needless.removeIf(lease -> lease.modified() > settled);
+    List<Stored> needless = new ArrayList<>();
+    if (documents.all(Kind.LEASE).size() > KEPT) {
+      List<Stored> former = new ArrayList<>(documents.all(Kind.LEASE));
+      former.removeIf(lease -> !isAllThatIsLeft(documents, lease, listed));
+      former.sort(Comparator.comparingLong(Stored::modified));
+      needless.addAll(former.subList(0, Math.max(0, former.size() - KEPT)));
+      needless.removeIf(lease -> lease.modified() > settled);
+    }
     // These follow their lease. So does a declaration that a late write has brought back.
     for (Kind kind : List.of(Kind.ELECTED, Kind.DECLARED)) {
       for (Stored stored : documents.all(kind)) {
@@ -78,9 +80,12 @@ final class FormerLeases {
     }
     settled = settling;
     settlesAtNanos = Long.MAX_VALUE;
+    if (leases.size() <= KEPT) {
+      return;
+    }
     long newest =
         leases.stream().filter(FormerLeases::isOver).mapToLong(Stored::modified).max().orElse(-1);
-    if (leases.size() > KEPT && newest > settled) {
+    if (newest > settled) {
       settling = newest;
       settlesAtNanos = now.nanos() + SETTLING;
     }

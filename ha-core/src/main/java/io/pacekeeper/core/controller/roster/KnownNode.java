@@ -6,6 +6,7 @@ import com.google.common.hash.Hashing;
 import io.pacekeeper.core.activations.ActivationLog;
 import io.pacekeeper.core.activations.DepartedNode;
 import io.pacekeeper.core.controller.LeaseOptions;
+import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.document.DeclaredDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -90,11 +91,6 @@ record KnownNode(
 
   /** Returns when its name first joined, or null if that is not known. */
   @Nullable Instant arrival() {
-    Stored member = documents.get(DocumentKey.member(name));
-    MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
-    if (member != null && shown != null && member.created() == stored.created()) {
-      return shown.joined();
-    }
     // A name that was forgotten has a report that is younger than its lease.
     Stored first = documents.get(DocumentKey.report(name));
     ActivationLog log =
@@ -103,6 +99,12 @@ record KnownNode(
                 && first.document() instanceof ReportDocument report
             ? report.log()
             : null;
+    Stored member = documents.get(DocumentKey.member(name));
+    MemberDocument shown = member == null ? null : member.as(MemberDocument.class);
+    if (member != null && shown != null && member.created() == stored.created()) {
+      // After a wipe of the store, only the log shows that the name is not new.
+      return log == null ? shown.joined() : Claim.earlier(shown.joined(), log.begun());
+    }
     ActivationLog.Stamp stamp = log == null ? null : log.stamp();
     if (log == null || stamp == null) {
       return log == null ? null : log.begun();
@@ -150,7 +152,8 @@ record KnownNode(
         .orElse(null);
   }
 
-  private Duration renewal() {
+  /** Returns the time between two renewals of its lease. */
+  Duration renewal() {
     return lease.length().dividedBy(LeaseOptions.RENEWALS);
   }
 

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.scheduler.correction;
 
 import io.pacekeeper.core.policy.working.Action;
+import io.pacekeeper.core.policy.working.BlockedStart;
 import io.pacekeeper.core.policy.working.Role;
 import io.pacekeeper.core.policy.working.Task;
 import io.pacekeeper.core.policy.working.WorkingClone;
@@ -25,7 +26,7 @@ final class CloneCorrections {
 
   /** Tells the engine which starts are blocked, if a healthy instance would stop or be demoted. */
   static SchedulingResult blockStarts(SchedulingResult decided, Search search) {
-    Map<String, String> blocked = of(decided).blockedStarts();
+    Map<String, BlockedStart> blocked = of(decided).blockedStarts();
     Hindsight known = decided.pins().hindsight();
     return blocked.isEmpty()
         ? decided
@@ -67,7 +68,7 @@ final class CloneCorrections {
       if (action.task().equals(Task.START) && !action.optional()) {
         String reason = Objects.requireNonNullElse(action.reason(), "");
         if (!action.runnable() && resource.runningOn().isEmpty()) {
-          found.blockedStarts().put(resource.id(), reason);
+          found.blockedStarts().put(resource.id(), new BlockedStart(reason, action.hindrance()));
         } else if (action.runnable() && lacksPromotion(resource)) {
           found.restarts().put(resource.id(), reason);
         }

@@ -24,7 +24,9 @@ import io.pacekeeper.core.constraint.RuleLocations;
 import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument.TicketStatus;
 import io.pacekeeper.core.document.LastPrimary;
+import io.pacekeeper.core.document.ReplicaScores;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.explain.Remedy;
 import io.pacekeeper.core.protocol.InstanceName;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -71,6 +73,8 @@ public final class DecisionIndex {
   /** The nodes on which each service was last promoted, by the service's id. */
   final ListMultimap<String, LastPrimary> lastPrimaries;
 
+  final ListMultimap<String, ReplicaScores> replicaScores;
+
   /** The source of each location that stands for an extended one on a single node. */
   public final IdentityHashMap<LocationConstraint, RuleLocations.Preference> preferences =
       new IdentityHashMap<>();
@@ -103,6 +107,7 @@ public final class DecisionIndex {
     this.shards = cib.shards();
     this.graph = cib.graph();
     this.lastPrimaries = Multimaps.index(cib.lastPrimaries(), LastPrimary::resource);
+    this.replicaScores = Multimaps.index(cib.replicaScores(), ReplicaScores::resource);
     this.lackOfMembers = cib.lackOfMembers();
     this.activeTwice = MultiplyActive.with(MultipleActive.BLOCK, cib);
     this.nodes = nodes;
@@ -435,12 +440,18 @@ public final class DecisionIndex {
   }
 
   /** Returns the remedy that ends a maintenance, or the step that must come first. */
-  public String endOfMaintenance(String remedy) {
-    return beforeMaintenanceEnds.get().orElse(remedy);
+  public Remedy endOfMaintenance(Remedy remedy) {
+    return beforeMaintenanceEnds.get().<Remedy>map(Remedy.Text::new).orElse(remedy);
   }
 
   /** Returns the remedy for the maintenance of a node. */
-  public String endOfNodeMaintenance(String node) {
-    return endOfMaintenance("run pk node unmaintenance " + node + " --everybody");
+  public Remedy endOfNodeMaintenance(String node) {
+    return endOfMaintenance(new Remedy.Command("pk node unmaintenance " + node + " --everybody"));
+  }
+
+  /** Returns the command that clears the failures of a resource, or of an instance's resource. */
+  public Remedy cleanup(String name) {
+    int r = known(InstanceName.resource(name));
+    return ReportedResources.cleanup(name, r < 0 || isOrphan(r) ? null : resources.get(r));
   }
 }

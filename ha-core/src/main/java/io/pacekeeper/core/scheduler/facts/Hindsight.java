@@ -1,5 +1,6 @@
 package io.pacekeeper.core.scheduler.facts;
 
+import io.pacekeeper.core.policy.working.BlockedStart;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  * @param vacancies the nodes that shards have to leave, to make room for other services
  */
 public record Hindsight(
-    Map<String, String> blockedStarts,
+    Map<String, BlockedStart> blockedStarts,
     Map<String, String> restarts,
     Set<Integer> awaited,
     List<Vacancy> vacancies) {

@@ -2,6 +2,7 @@ package io.pacekeeper.core.scheduler.facts;
 
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.policy.explain.Remedy;
 import org.jspecify.annotations.Nullable;
 
 /** Which nodes can take resources, and why the others cannot. */
@@ -14,7 +15,11 @@ public final class NodeStatus {
    * @param state the state, as a part of a sentence that begins with the node's name and "is"
    * @param remedy what would end it
    */
-  public record Obstacle(String state, String remedy) {}
+  public record Obstacle(String state, Remedy remedy) {
+    Obstacle(String state, String remedy) {
+      this(state, new Remedy.Text(remedy));
+    }
+  }
 
   private NodeStatus(@Nullable Obstacle[] obstacles) {
     this.obstacles = obstacles;
@@ -47,11 +52,12 @@ public final class NodeStatus {
       return new Obstacle(node.obstacle(), "see the log of " + name);
     }
     if (node.standby()) {
-      return new Obstacle("in standby", "run pk node unstandby " + name + " --everybody");
+      return new Obstacle(
+          "in standby", new Remedy.Command("pk node unstandby " + name + " --everybody"));
     }
     if (standbyBy != null) {
       return new Obstacle(
-          "in standby after a failure of " + standbyBy, ReportedResources.refreshing(standbyBy));
+          "in standby after a failure of " + standbyBy, decisionIndex.cleanup(standbyBy));
     }
     return node.maintenance()
         ? new Obstacle("in maintenance", decisionIndex.endOfNodeMaintenance(name))

@@ -90,6 +90,16 @@ public record Replica(
     return states.stream().allMatch(state -> state.phase() == Phase.STARTED);
   }
 
+  /** Returns whether the instance runs or merely restarts. See {@link ResourceState#upSince}. */
+  boolean isUp() {
+    return upSince() > 0;
+  }
+
+  /** Only the first member counts, because its failures stop the rest of a group. */
+  long upSince() {
+    return states.getFirst().upSince();
+  }
+
   public boolean isWell() {
     return isStarted() && !recovering;
   }

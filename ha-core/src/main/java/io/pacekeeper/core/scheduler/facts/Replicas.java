@@ -141,9 +141,14 @@ public record Replicas(
 
   private Stream<LocationConstraint> locations(
       Replica replica, DecisionIndex decisionIndex, IntPredicate score) {
+    return locationsOn(replica.node(), decisionIndex).filter(one -> score.test(one.score()));
+  }
+
+  /** Returns the location constraints that concern a primary on this node, or what it needs. */
+  Stream<LocationConstraint> locationsOn(int node, DecisionIndex decisionIndex) {
     return new Reader(decisionIndex, members)
-        .locations(score)
-        .filter(location -> decisionIndex.matching(location).get(replica.node()));
+        .locations(score -> true)
+        .filter(location -> decisionIndex.matching(location).get(node));
   }
 
   /**

@@ -17,6 +17,7 @@ import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.document.TransitionOptions;
+import io.pacekeeper.core.policy.explain.Remedy;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Certainty;
 import io.pacekeeper.core.scheduler.facts.ResourceStatus.Hold;
@@ -43,9 +44,6 @@ import org.jspecify.annotations.Nullable;
  * do those of what nothing declares any more: it is stopped, whatever it did.
  */
 public final class ReportedResources {
-  /** The scheduler does not know the command, which depends on how the maintenance began. */
-  public static final String END_MAINTENANCE = "end the maintenance of the cluster";
-
   private final ResourceStatus[] statuses;
   private final @Nullable String[] standbyBy;
   private final @Nullable Instant nextExpiry;
@@ -339,7 +337,7 @@ public final class ReportedResources {
             new Hold(
                 n,
                 "could be active on " + node.name() + ", which cannot tell: " + probe.reason(),
-                FailedProbes.remedy(name, node.name()),
+                new Remedy.Text(FailedProbes.remedy(name, node.name())),
                 true));
         return;
       }
@@ -348,12 +346,12 @@ public final class ReportedResources {
           orderedOn.putIfAbsent(r, n);
         }
         if (note.unsure == null) {
-          String wait = "wait until " + node.name() + " has answered or is fenced";
+          Remedy wait = new Remedy.Text("wait until " + node.name() + " has answered or is fenced");
           note.unsure =
               new Hold(
                   n,
                   unknown
-                      ? "could be active on " + node.name() + ", which has not said so yet"
+                      ? unanswered(node.name(), pending && !unprobed)
                       : "is on " + node.name() + ", which is pending",
                   unprobed ? decisionIndex.endOfMaintenance(wait) : wait,
                   true);
@@ -366,7 +364,7 @@ public final class ReportedResources {
               new Hold(
                   n,
                   "is blocked by " + describe(state.failure()) + " on " + node.name(),
-                  unblocking(decisionIndex.resources.get(r).id(), node.name(), state));
+                  unblocking(node.name(), state, decisionIndex.cleanup(name)));
         }
         phase = Phase.BLOCKED;
       }
@@ -455,7 +453,10 @@ public final class ReportedResources {
               definition, note.active.stream().anyMatch(Place::isPromoted), decisionIndex.tickets);
       return ticket == null
           ? null
-          : new Hold(at, "is frozen without the ticket " + ticket, "run pk ticket grant " + ticket);
+          : new Hold(
+              at,
+              "is frozen without the ticket " + ticket,
+              new Remedy.Command("pk ticket grant " + ticket));
     }
 
     private @Nullable Hold unmanaged(int r, int at) {
@@ -464,24 +465,33 @@ public final class ReportedResources {
         return new Hold(
             at,
             "is in maintenance with the whole cluster",
-            decisionIndex.endOfMaintenance(END_MAINTENANCE));
+            decisionIndex.endOfMaintenance(new Remedy.EndClusterMaintenance()));
       }
       String whole = definition.group() == null ? definition.id() : definition.group().name();
       if (definition.maintenance()) {
         return new Hold(
             at,
             "is in maintenance",
-            decisionIndex.endOfMaintenance(
-                "run pk resource unmaintenance " + whole + " --everybody"));
+            decisionIndex.endOfMaintenance(new Remedy.EndMaintenance(definition.id(), whole)));
       }
       if (!definition.managed()) {
         return new Hold(
             at,
             "is not managed",
-            decisionIndex.endOfMaintenance("run pk resource manage " + whole));
+            decisionIndex.endOfMaintenance(new Remedy.Command("pk resource manage " + whole)));
       }
       return null;
     }
+  }
+
+  /**
+   * Says why nothing is done about a resource whose state a node has not reported. A node that
+   * joins is asked about every service, so nothing suggests that this one is there.
+   */
+  private static String unanswered(String node, boolean joining) {
+    return joining
+        ? "waits for " + node + ", which is still joining"
+        : "could be active on " + node + ", which has not said so yet";
   }
 
   /** Describes a failure: {@code a failed monitor}. */
@@ -491,16 +501,23 @@ public final class ReportedResources {
         : "a failed " + failure.operation().name().toLowerCase(Locale.ROOT);
   }
 
-  /** Returns what forgets the failures of all instances. A cleanup would drop a job's due times. */
-  public static String refreshing(String name) {
-    return "run pk resource refresh " + InstanceName.resource(name);
+  /**
+   * Returns the command that clears the failures of all instances. A job needs a refresh, because a
+   * cleanup would drop its open due times.
+   *
+   * @param definition null if the resource is not declared any more, and may have been a job
+   */
+  public static Remedy.Command cleanup(String name, @Nullable ResourceDefinition definition) {
+    boolean job = definition == null || definition.handling().job();
+    return new Remedy.Command(
+        (job ? "pk resource refresh " : "pk resource cleanup ") + InstanceName.resource(name));
   }
 
   /** Returns what ends a block. A node that halts answers no cleanup. */
-  public static String unblocking(String name, String node, ResourceState state) {
+  public static Remedy unblocking(String node, ResourceState state, Remedy cleanup) {
     return state.haltsItsNode()
-        ? "wait until " + node + ", which halts its JVM, is fenced"
-        : "correct the cause of its failure, and " + refreshing(name);
+        ? new Remedy.Text("wait until " + node + ", which halts its JVM, is fenced")
+        : Remedy.after("correct the cause of its failure", cleanup);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.explain.Remedy;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -126,9 +127,13 @@ public record ResourceStatus(
    * @param remedy what would end it
    * @param unsure whether the resource's state is unknown
    */
-  public record Hold(int node, String reason, String remedy, boolean unsure) {
-    public Hold(int node, String reason, String remedy) {
+  public record Hold(int node, String reason, Remedy remedy, boolean unsure) {
+    public Hold(int node, String reason, Remedy remedy) {
       this(node, reason, remedy, false);
+    }
+
+    public Hold(int node, String reason, String remedy) {
+      this(node, reason, new Remedy.Text(remedy));
     }
   }
 

@@ -18,11 +18,8 @@ import java.util.function.IntPredicate;
  * @param count how many primaries are missing for that reason
  * @param lostToken the fencing token of the newest promotion among the missing primaries, or 0
  * @param holders the nodes that last had a primary and are not gone
- * @param awaited the last primaries whose instances have to start before any promotion, because all
- *     instances were down
  */
-public record Vacancies(
-    int count, long lostToken, List<Integer> holders, List<LastPrimary> awaited) {
+public record Vacancies(int count, long lostToken, List<Integer> holders) {
 
   private record Place(int node, boolean promoted, long token, boolean vacant) {}
 
@@ -42,8 +39,6 @@ public record Vacancies(
         places.add(new Place(n, promoted, role.token(), !stays));
       }
     }
-    boolean hasPrimary = places.stream().anyMatch(place -> place.promoted() && !place.vacant());
-    List<LastPrimary> awaited = new ArrayList<>();
     for (LastPrimary last : index.lastPrimaries.get(id)) {
       int n = index.node(last.node());
       if (n < 0) {
@@ -54,13 +49,10 @@ public record Vacancies(
       if (places.stream().noneMatch(place -> place.node() == n)) {
         places.add(new Place(n, /* promoted= */ false, last.token(), !forbidden));
       }
-      if (last.awaitedUntil() != null
-          && !hasPrimary
-          && !forbidden
-          && places.stream().noneMatch(place -> place.node() != n && isNewer(place, last))
-          && replicas.allowed().noneMatch(replica -> replica.node() == n && hasAnswered(replica))) {
-        awaited.add(last);
-      }
+    }
+    if (places.isEmpty() && index.replicaScores.containsKey(id)) {
+      // Only the scores show that there was a primary, as after a wipe of the store.
+      return new Vacancies(1, /* lostToken= */ 0, List.of());
     }
     List<Place> newest =
         places.stream()
@@ -73,33 +65,6 @@ public record Vacancies(
             .toList();
     List<Integer> holders = newest.stream().filter(one -> !one.vacant()).map(Place::node).toList();
     long lostToken = newest.stream().filter(Place::vacant).mapToLong(Place::token).max().orElse(0);
-    return new Vacancies(newest.size() - holders.size(), lostToken, holders, awaited);
-  }
-
-  /**
-   * Returns whether a promotion happened after the wait for the last primary began, as in a
-   * switchover. Such a promotion ends the wait.
-   */
-  private static boolean isNewer(Place place, LastPrimary last) {
-    return place.token() >= last.awaitedFrom();
-  }
-
-  /**
-   * Returns whether a promotion can stop waiting for the last primary's instance. That is so in two
-   * cases:
-   *
-   * <ul>
-   *   <li>The instance has started, even if it has failed since.
-   *   <li>The instance fails to start in the same JVM in which it was the primary. The usual rules
-   *       for a failing primary then apply.
-   * </ul>
-   */
-  private static boolean hasAnswered(Replica replica) {
-    return replica.isStarted()
-        || (replica.failsToStart() ? replica.token() > 0 : hasFailedAfresh(replica));
-  }
-
-  private static boolean hasFailedAfresh(Replica replica) {
-    return replica.token() == 0 && replica.hasFailedLately();
+    return new Vacancies(newest.size() - holders.size(), lostToken, holders);
   }
 }

@@ -138,12 +138,11 @@ record Judge(Model model, ObservedCalls observed) {
     return null;
   }
 
-  /** No feature has a monitor for the promoted role. */
   private @Nullable String monitoring(ResourceDefinition service, Running one) {
-    if (service.monitors().isEmpty() || one.promoted) {
+    if (service.monitorsFor(one.promoted).isEmpty()) {
       return null;
     }
-    long interval = service.monitors().get(0).interval().toNanos();
+    long interval = service.monitorsFor(one.promoted).getFirst().interval().toNanos();
     if (one.monitorGapNanos != 0
         && Math.abs(one.monitorGapNanos - interval) > MONITOR_SLACK_NANOS) {
       return "is monitored every %s ms on %s, instead of %s"

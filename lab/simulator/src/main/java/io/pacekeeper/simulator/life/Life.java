@@ -432,7 +432,7 @@ final class Life {
   }
 
   private ClusterHistory history() {
-    return ClusterHistory.of(cluster.store().readAll());
+    return view().history();
   }
 
   private ClusterView view() {

@@ -23,8 +23,7 @@ final class Monitors {
         continue;
       }
       Duration interval =
-          service.monitors().stream()
-              .filter(monitor -> monitor.isFor(one.promoted))
+          service.monitorsFor(one.promoted).stream()
               .map(MonitorDefinition::interval)
               .findFirst()
               .orElse(null);

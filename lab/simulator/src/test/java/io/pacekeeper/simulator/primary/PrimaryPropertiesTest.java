@@ -58,8 +58,11 @@ class PrimaryPropertiesTest {
     "200059, the advised switchover is accepted although two primaries report INFINITY",
     "200082, the advised switchover takes the role from the failing one of two primaries",
     "200250, the failing one of two primaries does not return after the advised switchover",
+    "200311, the status names a move although the best replica keeps failing too",
     "200412, an address that once failed to start on all replicas is tried again after a standby",
-    "201084, a replaced primary takes over from the other one, whose promotion is older"
+    "201084, a replaced primary takes over from the other one, whose promotion is older",
+    "300006, the advised move is accepted although the address has had its turn there",
+    "300124, the status names the next replica if a constraint rules out the first"
   })
   void aRareDrawKeepsTheProperties(long seed, String what) {
     assertThat(Incident.play(Draw.of(seed), line -> {})).as(what).isEmpty();
