@@ -251,7 +251,7 @@
                   <paths>
                     <path>${project.basedir}/../pk</path>
                     <path>${project.basedir}/../pk-guard</path>
-                    <path>${project.basedir}/../pk-paf</path>
+                    <path>${project.basedir}/src/main/paf/bin/pk-paf</path>
                   </paths>
                   <dst>/usr/share/pacekeeper/bin</dst>
                   <mapper>
@@ -265,6 +265,14 @@
                     <path>${project.build.directory}/${project.build.finalName}.jar</path>
                   </paths>
                   <dst>/usr/share/pacekeeper/lib</dst>
+                </data>
+                <data>
+                  <type>directory</type>
+                  <src>${project.basedir}/src/main/paf/lib/paf</src>
+                  <mapper>
+                    <type>perm</type>
+                    <prefix>/usr/share/pacekeeper/lib/paf</prefix>
+                  </mapper>
                 </data>
                 <data>
                   <type>files</type>

@@ -60,7 +60,7 @@
     </dependency>
     <!-- For the fencing device, whose board answers in JSON. -->
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>

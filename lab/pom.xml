@@ -37,6 +37,12 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <!-- For the nodes of earlier releases. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The tests run the examples, and all their JVMs log as the examples do. -->
     <dependency>
       <groupId>io.pacekeeper</groupId>

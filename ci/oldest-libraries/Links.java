@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 final class Links {
   private static final Pattern REFERENCE =
       Pattern.compile(
-          "(?:Method|Field)ref .*// ((?:com/google/common|com/fasterxml|org/apache/curator|org/apache/zookeeper(?!/server))/[^.]+)\\.(.+)");
+          "(?:Method|Field)ref .*// ((?:com/google/common|tools/jackson|org/apache/curator|org/apache/zookeeper(?!/server))/[^.]+)\\.(.+)");
 
   /** The code catches the error if this one is missing. */
   private static final Pattern OPTIONAL = Pattern.compile("Testable\\.closeSocket");

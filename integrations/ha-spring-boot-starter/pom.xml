@@ -19,9 +19,10 @@
     <!-- The pom is its only source. -->
     <maven.source.includePom>true</maven.source.includePom>
     <!-- Those of Spring Boot, which its applications have. -->
-    <jackson.version>2.21.8</jackson.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <jackson.version>3.1.9</jackson.version>
+    <jackson2.version>2.21.9</jackson2.version>
+    <logback.version>1.6.8</logback.version>
+    <micrometer.version>1.18.1</micrometer.version>
   </properties>
 
   <dependencyManagement>

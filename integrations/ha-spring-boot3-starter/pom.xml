@@ -20,7 +20,7 @@
     <maven.source.includePom>true</maven.source.includePom>
     <!-- Those of Spring Boot, which its applications have. -->
     <h2.version>2.3.232</h2.version>
-    <jackson.version>2.21.4</jackson.version>
+    <jackson2.version>2.21.4</jackson2.version>
     <logback.version>1.5.34</logback.version>
     <micrometer.version>1.15.12</micrometer.version>
     <slf4j.version>2.0.18</slf4j.version>

@@ -35,6 +35,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+      <scope>test</scope>
     </dependency>
     <!-- Only for PageServer. An application with a servlet container needs no Jetty. -->
     <dependency>

@@ -90,9 +90,9 @@
             <version>19.0</version>
           </dependency>
           <dependency>
-            <groupId>com.fasterxml.jackson</groupId>
+            <groupId>tools.jackson</groupId>
             <artifactId>jackson-bom</artifactId>
-            <version>2.15.0</version>
+            <version>3.0.0</version>
             <type>pom</type>
             <scope>import</scope>
           </dependency>

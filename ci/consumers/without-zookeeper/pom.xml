@@ -53,6 +53,9 @@
                     <exclude>io.netty</exclude>
                     <exclude>io.dropwizard.metrics</exclude>
                     <exclude>org.xerial.snappy</exclude>
+                    <!-- Frameworks choose their mapper by what they find. -->
+                    <exclude>*:jackson-databind</exclude>
+                    <exclude>*:jackson-annotations</exclude>
                   </excludes>
                 </bannedDependencies>
               </rules>

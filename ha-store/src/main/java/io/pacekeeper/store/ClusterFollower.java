@@ -1,6 +1,7 @@
 package io.pacekeeper.store;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.internal.StoreUnreachableException;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Effect.Interest;
 import io.pacekeeper.core.controller.Input;
@@ -76,7 +77,7 @@ public final class ClusterFollower implements AutoCloseable {
   private boolean changed;
   private long request;
   private long readAtNanos = System.nanoTime();
-  private @Nullable String problem;
+  private @Nullable Problem problem;
   private @Nullable String thrown;
   private Map<String, Freshness> freshness = Map.of();
   private StoreClock storeClock = new StoreClock();
@@ -159,15 +160,18 @@ public final class ClusterFollower implements AutoCloseable {
     problem = null;
   }
 
+  /** Why the cluster cannot be read. */
+  private record Problem(String reason, boolean unreachable) {}
+
   /** Throws if the cluster cannot be read, once for each reason. */
   private void throwNewProblem(long waitedNanos) {
-    String reason = problem;
-    if (reason == null && !connected && waitedNanos - timeout.toNanos() >= 0) {
-      reason = store + " cannot be reached";
+    Problem found = problem;
+    if (found == null && !connected && waitedNanos - timeout.toNanos() >= 0) {
+      found = new Problem(store + " cannot be reached", true);
     }
-    if (reason != null && !reason.equals(thrown)) {
-      thrown = reason;
-      throw new HaException(reason);
+    if (found != null && !found.reason().equals(thrown)) {
+      thrown = found.reason();
+      throw StoreUnreachableException.orRefusal(found.unreachable(), found.reason());
     }
   }
 
@@ -178,7 +182,7 @@ public final class ClusterFollower implements AutoCloseable {
       refresh(DocumentKey.lease(node));
     }
     if (isUnanswered(now) && problem == null) {
-      problem = store + " does not answer";
+      problem = new Problem(store + " does not answer", true);
     }
     Map<String, Freshness> before = freshness;
     freshness = renewals.freshness();
@@ -265,9 +269,9 @@ public final class ClusterFollower implements AutoCloseable {
       } else if (input instanceof Input.Disconnected) {
         connected = false;
         complete = false;
-        problem = "the connection to " + store + " was lost";
+        problem = new Problem("the connection to " + store + " was lost", true);
       } else if (input instanceof Input.NotAdmitted refusal) {
-        problem = refusal.reason();
+        problem = new Problem(refusal.reason(), false);
       } else if (input instanceof Input.Changed read) {
         touch(read.stored().key());
         put(read.stored());
@@ -278,7 +282,7 @@ public final class ClusterFollower implements AutoCloseable {
       } else if (input instanceof Input.ReadDone done && done.request() == request) {
         readDone(done);
       } else if (input instanceof Input.ReadFailed failed && failed.request() == request) {
-        problem = failed.reason();
+        problem = new Problem(failed.reason(), failed.unreachable());
         reading = false;
         readAtNanos = System.nanoTime() + RETRY.toNanos();
       }

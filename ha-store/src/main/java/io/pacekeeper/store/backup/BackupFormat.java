@@ -1,10 +1,6 @@
 package io.pacekeeper.store.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
-import com.google.common.collect.Iterables;
 import com.google.common.hash.Hashing;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.AccessDocument;
@@ -12,12 +8,15 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonArray;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.store.json.JsonWriter;
 import io.pacekeeper.store.json.UnknownFields;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The JSON format of a backup. Its checksum ignores white space and the order of fields. */
 final class BackupFormat {
@@ -28,7 +27,7 @@ final class BackupFormat {
   private BackupFormat() {}
 
   static byte[] write(Backup backup) {
-    ObjectNode json =
+    JsonObject json =
         JsonWriter.empty()
             .text("type", TYPE)
             .number("format", FORMAT)
@@ -38,31 +37,31 @@ final class BackupFormat {
             .text("retirement", backup.retirement())
             .node();
     if (!backup.users().isEmpty()) {
-      ObjectNode users = json.putObject("users");
+      JsonObject users = json.putObject("users");
       backup
           .users()
           .forEach(
               (user, role) -> users.putObject(user).put("role", Ascii.toLowerCase(role.name())));
     }
-    ObjectNode documents = json.putObject("documents");
+    JsonObject documents = json.putObject("documents");
     backup
         .documents()
-        .forEach((key, document) -> documents.set(key.path(), write(backup, key, document)));
+        .forEach((key, document) -> documents.put(key.path(), write(backup, key, document)));
     return DocumentFormat.bytes(json.put(CHECKSUM, checksum(json)));
   }
 
   /** Returns a document with the unknown fields that the backup has for it. */
-  static ObjectNode write(Backup backup, DocumentKey key, Document document) {
-    ObjectNode json = DocumentFormat.write(document);
+  static JsonObject write(Backup backup, DocumentKey key, Document document) {
+    JsonObject json = DocumentFormat.write(document);
     backup.unknownFields().getOrDefault(key, UnknownFields.NONE).addTo(json);
     return json;
   }
 
   /** Reads a backup, or throws an {@link IllegalArgumentException} that says what is wrong. */
   static Backup read(byte[] bytes) {
-    ObjectNode json = DocumentFormat.parse(bytes);
+    JsonObject json = DocumentFormat.parse(bytes);
     JsonReader fields = JsonReader.of(json);
-    if (!TYPE.equals(json.path("type").textValue())) {
+    if (!TYPE.equals(json.get("type"))) {
       throw new IllegalArgumentException("pk cluster backup has not written it");
     }
     if (fields.integer("format") > FORMAT) {
@@ -109,25 +108,35 @@ final class BackupFormat {
     return key;
   }
 
-  private static boolean hasLargeNumber(JsonNode json) {
-    return Math.abs(json.doubleValue()) > 0x1p53
-        || Iterables.any(json, BackupFormat::hasLargeNumber);
+  private static boolean hasLargeNumber(@Nullable Object json) {
+    return switch (json) {
+      case Number number -> Math.abs(number.doubleValue()) > 0x1p53;
+      case JsonObject object ->
+          object.fields().values().stream().anyMatch(BackupFormat::hasLargeNumber);
+      case JsonArray array -> array.stream().anyMatch(BackupFormat::hasLargeNumber);
+      case null, default -> false;
+    };
   }
 
-  private static String checksum(JsonNode json) {
+  private static String checksum(JsonObject json) {
     return Hashing.sha256().hashBytes(DocumentFormat.bytes(sorted(json))).toString();
   }
 
-  private static JsonNode sorted(JsonNode json) {
-    if (json instanceof ObjectNode object) {
-      Map<String, JsonNode> fields = new TreeMap<>();
-      object.properties().forEach(field -> fields.put(field.getKey(), sorted(field.getValue())));
-      return object.objectNode().setAll(fields);
-    } else if (json instanceof ArrayNode array) {
-      ArrayNode copy = array.arrayNode();
-      array.forEach(element -> copy.add(sorted(element)));
-      return copy;
-    }
-    return json;
+  private static JsonObject sorted(JsonObject json) {
+    JsonObject copy = new JsonObject();
+    new TreeMap<>(json.fields()).forEach((name, value) -> copy.put(name, sortedValue(value)));
+    return copy;
+  }
+
+  private static @Nullable Object sortedValue(@Nullable Object json) {
+    return switch (json) {
+      case JsonObject object -> sorted(object);
+      case JsonArray array -> {
+        JsonArray copy = new JsonArray();
+        array.forEach(element -> copy.add(sortedValue(element)));
+        yield copy;
+      }
+      case null, default -> json;
+    };
   }
 }

@@ -24,9 +24,7 @@ public final class CompanionClassPath {
           "io.pacekeeper.runtime.companion.CompanionProgram",
           "io.pacekeeper.core.document.LeaseDocument",
           "io.pacekeeper.api.Names",
-          "com.fasterxml.jackson.databind.ObjectMapper",
-          "com.fasterxml.jackson.core.JsonFactory",
-          "com.fasterxml.jackson.annotation.JsonProperty",
+          "tools.jackson.core.JsonParser",
           "com.google.common.collect.ImmutableSortedSet",
           "org.slf4j.Logger");
 

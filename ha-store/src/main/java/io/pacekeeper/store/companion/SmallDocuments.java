@@ -1,7 +1,7 @@
 package io.pacekeeper.store.companion;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonObject;
 
 /**
  * Parses stored JSON documents only if they are small enough for a companion's heap. A larger
@@ -19,7 +19,7 @@ public final class SmallDocuments {
    * Parses a document of at most {@link #MAX_BYTES}. Throws an {@link IllegalArgumentException} if
    * the document is malformed, too deeply nested, or has too many tokens.
    */
-  public static ObjectNode parse(byte[] bytes) {
+  public static JsonObject parse(byte[] bytes) {
     DocumentFormat.requireWithin(bytes, MAX_DEPTH, MAX_TOKENS);
     return DocumentFormat.parse(bytes);
   }

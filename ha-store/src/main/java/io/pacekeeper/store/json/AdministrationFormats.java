@@ -54,8 +54,10 @@ final class AdministrationFormats {
         .array("crashes", crashes(directives, false), AdministrationFormats::crash)
         // Apart, because an older DC would take them for deaths during a start.
         .array("halts", crashes(directives, true), AdministrationFormats::crash)
-        .array("lastPrimaries", directives.lastPrimaries(), AdministrationFormats::lastPrimary);
+        .array("lastPrimaries", directives.lastPrimaries(), AdministrationFormats::lastPrimary)
+        .array("replicaScores", directives.replicaScores(), ReplicaScoresFormat::write);
     writeChanges(out, directives.changes());
+    ActionLogFormat.write(out, directives.actions());
   }
 
   static DirectivesDocument directives(JsonReader fields) {
@@ -75,7 +77,9 @@ final class AdministrationFormats {
                     .stream(),
                 fields.array("halts", one -> crash(one, Cause.FAILED_SERVICE)).stream())
             .toList(),
-        fields.array("lastPrimaries", AdministrationFormats::lastPrimary));
+        fields.array("lastPrimaries", AdministrationFormats::lastPrimary),
+        fields.array("replicaScores", ReplicaScoresFormat::read),
+        ActionLogFormat.inbox(fields));
   }
 
   private static void lastPrimary(JsonWriter out, LastPrimary last) {
@@ -201,12 +205,14 @@ final class AdministrationFormats {
   static void write(JsonWriter out, HistoryDocument history) {
     out.array("entries", history.entries(), AdministrationFormats::entry)
         .array("departed", history.departed(), ActivationLogFormat::departed);
+    ActionLogFormat.write(out, history.actions());
   }
 
   static HistoryDocument history(JsonReader fields) {
     return new HistoryDocument(
         fields.array("entries", AdministrationFormats::entry),
-        fields.array("departed", ActivationLogFormat::departed));
+        fields.array("departed", ActivationLogFormat::departed),
+        ActionLogFormat.log(fields));
   }
 
   private static void entry(JsonWriter out, HistoryDocument.Entry entry) {

@@ -1,11 +1,5 @@
 package io.pacekeeper.store.json;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.base.Ascii;
 import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.core.document.AccessDocument;
@@ -28,8 +22,11 @@ import io.pacekeeper.core.document.PlanDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.RequestsDocument;
 import io.pacekeeper.core.document.TermDocument;
-import java.io.IOException;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 /**
  * Converts documents to and from JSON. Each document states its {@code type} and its {@code format}
@@ -67,7 +64,7 @@ public final class DocumentFormat {
   private DocumentFormat() {}
 
   /** Returns a document as JSON. */
-  public static ObjectNode write(Document document) {
+  public static JsonObject write(Document document) {
     JsonWriter out = JsonWriter.empty().word("type", kindOf(document)).number("format", FORMAT);
     switch (document) {
       case ConfigDocument config -> ConfigFormat.write(out, config);
@@ -147,7 +144,7 @@ public final class DocumentFormat {
    * @param tokens the maximum number of values, names and braces
    */
   public static void requireWithin(byte[] bytes, int depth, int tokens) {
-    try (JsonParser parser = JsonTrees.FACTORY.createParser(bytes)) {
+    try (JsonParser parser = JsonTrees.parser(bytes)) {
       int open = 0;
       int count = 0;
       for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
@@ -160,41 +157,33 @@ public final class DocumentFormat {
           throw new IllegalArgumentException("it has more than " + tokens + " parts");
         }
       }
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(problem(e), e);
-    } catch (IOException e) {
-      throw new IllegalArgumentException("it is not JSON: " + e.getMessage(), e);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(whyNotParsed(e), e);
     }
   }
 
   /** Serializes JSON for the store. */
-  public static byte[] bytes(JsonNode json) {
-    try {
-      return JsonTrees.write(json);
-    } catch (IOException e) {
-      throw new IllegalStateException("a tree of JSON could not be written", e);
-    }
+  public static byte[] bytes(JsonObject json) {
+    return JsonTrees.bytes(json);
   }
 
   /** Parses a stored JSON object. */
-  public static ObjectNode parse(byte[] bytes) {
+  public static JsonObject parse(byte[] bytes) {
     if (bytes.length == 0) {
       throw new IllegalArgumentException("it is empty");
     }
     try {
-      if (JsonTrees.read(bytes) instanceof ObjectNode object) {
+      if (JsonTrees.read(bytes) instanceof JsonObject object) {
         return object;
       }
-    } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException(problem(e), e);
-    } catch (IOException e) {
-      throw new IllegalArgumentException("it is not JSON: " + e.getMessage(), e);
+    } catch (JacksonException e) {
+      throw new IllegalArgumentException(whyNotParsed(e), e);
     }
     throw new IllegalArgumentException("it is not a JSON object");
   }
 
   /** Returns why JSON could not be parsed. */
-  public static String problem(JsonProcessingException e) {
+  public static String whyNotParsed(JacksonException e) {
     String message = String.valueOf(e.getOriginalMessage());
     return e instanceof StreamConstraintsException
         ? "it is past a limit: " + Ascii.toLowerCase(message.replaceAll(", from `[^`]*`", ""))

@@ -1,9 +1,8 @@
 package io.pacekeeper.store.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.TermDocument;
+import tools.jackson.core.json.PackageVersion;
 
 /** Checks that the class path has a Jackson version that can write and read documents. */
 public final class JacksonCheck {
@@ -20,8 +19,7 @@ public final class JacksonCheck {
           DocumentFormat.bytes(DocumentFormat.write(new TermDocument(1, "node1", "i1"))));
     } catch (LinkageError e) {
       throw new HaException(
-          "the class path has no usable Jackson: Pacekeeper needs jackson-databind 2.15 or newer,"
-              + " and jackson-core and jackson-annotations of the same version"
+          "the class path has no usable Jackson: Pacekeeper needs tools.jackson.core:jackson-core 3.0 or newer"
               + found(),
           e);
     }
@@ -32,7 +30,7 @@ public final class JacksonCheck {
       return ", but found "
           + PackageVersion.VERSION
           + " in "
-          + JsonNode.class.getProtectionDomain().getCodeSource().getLocation();
+          + PackageVersion.class.getProtectionDomain().getCodeSource().getLocation();
     } catch (LinkageError e) {
       return "";
     }

@@ -1,7 +1,5 @@
 package io.pacekeeper.store.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,8 +7,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -29,25 +27,23 @@ import org.jspecify.annotations.Nullable;
 public final class JsonReader {
   private static final String A_DURATION = "a duration such as PT20S";
 
-  private final ObjectNode node;
+  private final JsonObject node;
   private final String path;
   private final Set<String> asked = new HashSet<>();
   private final Map<String, JsonReader> children = new HashMap<>();
 
-  private JsonReader(ObjectNode node, String path) {
+  private JsonReader(JsonObject node, String path) {
     this.node = node;
     this.path = path;
   }
 
-  public static JsonReader of(ObjectNode node) {
+  public static JsonReader of(JsonObject node) {
     return new JsonReader(node, "");
   }
 
   /** Returns the names of the fields. */
   NavigableSet<String> names() {
-    NavigableSet<String> names = new TreeSet<>();
-    node.fieldNames().forEachRemaining(names::add);
-    return names;
+    return new TreeSet<>(node.fields().keySet());
   }
 
   public String text(String name) {
@@ -55,14 +51,14 @@ public final class JsonReader {
   }
 
   public @Nullable String textOrNull(String name) {
-    JsonNode value = get(name);
+    Object value = get(name);
     if (value == null) {
       return null;
     }
-    if (!value.isTextual()) {
+    if (!(value instanceof String text)) {
       throw wrong(name, "text", value);
     }
-    return value.textValue();
+    return text;
   }
 
   long number(String name) {
@@ -70,15 +66,15 @@ public final class JsonReader {
   }
 
   long number(String name, long absent) {
-    JsonNode value = get(name);
+    Object value = get(name);
     return value == null ? absent : number(name, value);
   }
 
-  private long number(String name, JsonNode value) {
-    if (!value.isIntegralNumber() || !value.canConvertToLong()) {
+  private long number(String name, Object value) {
+    if (!(value instanceof Integer || value instanceof Long)) {
       throw wrong(name, "a whole number", value);
     }
-    return value.longValue();
+    return ((Number) value).longValue();
   }
 
   public int integer(String name) {
@@ -86,31 +82,32 @@ public final class JsonReader {
   }
 
   @Nullable Integer integerOrNull(String name) {
-    JsonNode value = get(name);
+    Object value = get(name);
     return value == null ? null : Integer.valueOf(integer(name, value));
   }
 
   int integer(String name, int absent) {
-    JsonNode value = get(name);
+    Object value = get(name);
     return value == null ? absent : integer(name, value);
   }
 
-  private int integer(String name, JsonNode value) {
-    if (!value.isIntegralNumber() || !value.canConvertToInt()) {
+  private int integer(String name, @Nullable Object value) {
+    if (!(value instanceof Integer || value instanceof Long)
+        || ((Number) value).longValue() != ((Number) value).intValue()) {
       throw wrong(name, "a whole number of at most 32 bits", value);
     }
-    return value.intValue();
+    return ((Number) value).intValue();
   }
 
   public boolean flag(String name, boolean absent) {
-    JsonNode value = get(name);
+    Object value = get(name);
     if (value == null) {
       return absent;
     }
-    if (!value.isBoolean()) {
+    if (!(value instanceof Boolean flag)) {
       throw wrong(name, "true or false", value);
     }
-    return value.booleanValue();
+    return flag;
   }
 
   Duration duration(String name) {
@@ -198,11 +195,11 @@ public final class JsonReader {
 
   /** Returns the object in a field, or null if there is none. */
   public @Nullable JsonReader objectOrNull(String name) {
-    JsonNode value = get(name);
+    Object value = get(name);
     if (value == null) {
       return null;
     }
-    if (!(value instanceof ObjectNode object)) {
+    if (!(value instanceof JsonObject object)) {
       throw wrong(name, "an object", value);
     }
     JsonReader child = new JsonReader(object, path + name + ".");
@@ -237,8 +234,8 @@ public final class JsonReader {
   /** Reads an array of objects. A missing field gives an empty list. */
   public <T> List<T> array(String name, Function<JsonReader, T> element) {
     List<T> result = new ArrayList<>();
-    for (JsonNode value : elements(name)) {
-      if (!(value instanceof ObjectNode object)) {
+    for (Object value : elements(name)) {
+      if (!(value instanceof JsonObject object)) {
         throw wrong(name, "an array of objects", value);
       }
       result.add(element.apply(new JsonReader(object, path + name + "[" + result.size() + "].")));
@@ -249,11 +246,11 @@ public final class JsonReader {
   /** Reads an array of strings. A missing field gives an empty list. */
   public List<String> textArray(String name) {
     List<String> result = new ArrayList<>();
-    for (JsonNode value : elements(name)) {
-      if (!value.isTextual()) {
+    for (Object value : elements(name)) {
+      if (!(value instanceof String text)) {
         throw wrong(name, "an array of texts", value);
       }
-      result.add(value.textValue());
+      result.add(text);
     }
     return result;
   }
@@ -261,35 +258,30 @@ public final class JsonReader {
   /** Reads an array of integers. A missing field gives an empty list. */
   public List<Integer> integerArray(String name) {
     List<Integer> result = new ArrayList<>();
-    for (JsonNode value : elements(name)) {
+    for (Object value : elements(name)) {
       result.add(integer(name, value));
     }
     return result;
   }
 
-  private Iterable<JsonNode> elements(String name) {
-    JsonNode value = get(name);
+  private List<?> elements(String name) {
+    Object value = get(name);
     if (value == null) {
       return List.of();
     }
-    if (!value.isArray()) {
+    if (!(value instanceof JsonArray array)) {
       throw wrong(name, "an array", value);
     }
-    return value;
+    return array;
   }
 
   /** Returns the fields that were never read, including those of the nested objects that were. */
   public UnknownFields extras() {
-    if (asked.size() == node.size() && children.isEmpty()) {
+    if (asked.size() == node.fields().size() && children.isEmpty()) {
       return UnknownFields.NONE;
     }
-    Map<String, JsonNode> fields = new HashMap<>();
-    node.properties()
-        .forEach(field -> {
-          if (!asked.contains(field.getKey())) {
-            fields.put(field.getKey(), field.getValue());
-          }
-        });
+    Map<String, @Nullable Object> fields = new LinkedHashMap<>(node.fields());
+    fields.keySet().removeAll(asked);
     Map<String, UnknownFields> nested = new HashMap<>();
     children.forEach((name, child) -> {
       UnknownFields inside = child.extras();
@@ -302,12 +294,12 @@ public final class JsonReader {
         : new UnknownFields(fields, nested);
   }
 
-  private @Nullable JsonNode get(String name) {
-    JsonNode value = node.get(name);
-    if (value != null) {
+  private @Nullable Object get(String name) {
+    Object value = node.get(name);
+    if (value != null || node.has(name)) {
       asked.add(name);
     }
-    return value == null || value.isNull() ? null : value;
+    return value;
   }
 
   private <T> T required(String name, @Nullable T value) {
@@ -317,15 +309,18 @@ public final class JsonReader {
     return value;
   }
 
-  private IllegalArgumentException wrong(String name, String expected, JsonNode value) {
+  private IllegalArgumentException wrong(String name, String expected, @Nullable Object value) {
+    String type =
+        switch (value) {
+          case null -> "null";
+          case String _ -> "string";
+          case Number _ -> "number";
+          case Boolean _ -> "boolean";
+          case JsonArray _ -> "array";
+          default -> "object";
+        };
     return new IllegalArgumentException(
-        "the field '"
-            + path
-            + name
-            + "' should be "
-            + expected
-            + ", but is of type "
-            + value.getNodeType().name().toLowerCase(Locale.ROOT));
+        "the field '%s%s' should be %s, but is of type %s".formatted(path, name, expected, type));
   }
 
   /** Reads one named object. */

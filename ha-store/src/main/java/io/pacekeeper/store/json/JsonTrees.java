@@ -1,107 +1,170 @@
 package io.pacekeeper.store.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
+import java.io.StringWriter;
+import java.util.Collection;
 import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultPrettyPrinter;
 
-/**
- * Reads and writes Jackson's trees without an {@code ObjectMapper}, whose classes would be a tenth
- * of a companion's memory.
- */
-final class JsonTrees {
-  static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .streamReadConstraints(StreamReadConstraints.defaults())
+/** Reads and writes {@link JsonObject} trees with Jackson's streaming core. */
+public final class JsonTrees {
+  private static final int MAX_DEPTH = 1000;
+  private static final int MAX_STRING_LENGTH = 20_000_000;
+
+  /** Jackson 3 would write an emoji in other bytes, which would break the checksum of a backup. */
+  private static final JsonFactory FACTORY =
+      JsonFactory.builderWithJackson2Defaults()
+          .streamReadConstraints(
+              StreamReadConstraints.builder()
+                  .maxNestingDepth(MAX_DEPTH)
+                  .maxStringLength(MAX_STRING_LENGTH)
+                  .build())
+          .streamWriteConstraints(
+              StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
           .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
           .build();
 
-  private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+  /** Text that is JSON already, and is written as it is. */
+  public record Raw(String json) {}
+
+  /** Converts a value that JSON has no type for, such as a record, to one that it has. */
+  @FunctionalInterface
+  public interface Form extends Function<Object, @Nullable Object> {}
 
   private JsonTrees() {}
 
-  /** Reads one value. The parser limits its depth. */
-  static JsonNode read(byte[] bytes) throws IOException {
-    try (JsonParser parser = FACTORY.createParser(bytes)) {
-      JsonNode value = parser.nextToken() == null ? NODES.missingNode() : read(parser);
+  static JsonParser parser(byte[] bytes) {
+    return FACTORY.createParser(ObjectReadContext.empty(), bytes);
+  }
+
+  /**
+   * Reads one value. Returns null if there is none.
+   *
+   * @throws JacksonException if the bytes are not JSON, or past a limit
+   */
+  public static @Nullable Object read(byte[] bytes) {
+    try (JsonParser parser = parser(bytes)) {
+      Object value = parser.nextToken() == null ? null : read(parser);
       if (parser.nextToken() != null) {
-        throw new JsonParseException(parser, "Trailing token after the value");
+        throw new StreamReadException(parser, "Trailing token after the value");
       }
       return value;
     }
   }
 
-  private static JsonNode read(JsonParser parser) throws IOException {
+  private static @Nullable Object read(JsonParser parser) {
     return switch (parser.currentToken()) {
       case START_OBJECT -> {
-        ObjectNode object = NODES.objectNode();
-        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+        JsonObject object = new JsonObject();
+        for (String name = parser.nextName(); name != null; name = parser.nextName()) {
           parser.nextToken();
-          object.set(name, read(parser));
+          object.put(name, read(parser));
         }
         yield object;
       }
       case START_ARRAY -> {
-        ArrayNode array = NODES.arrayNode();
+        JsonArray array = new JsonArray();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
           array.add(read(parser));
         }
         yield array;
       }
-      case VALUE_STRING -> NODES.textNode(parser.getText());
-      case VALUE_NUMBER_INT ->
-          switch (parser.getNumberType()) {
-            case INT -> NODES.numberNode(parser.getIntValue());
-            case LONG -> NODES.numberNode(parser.getLongValue());
-            default -> NODES.numberNode(parser.getBigIntegerValue());
-          };
+      case VALUE_STRING -> parser.getString();
+      case VALUE_NUMBER_INT -> parser.getNumberValue();
       // Keep the exact value, so that unknown fields are written back unchanged.
-      case VALUE_NUMBER_FLOAT -> DecimalNode.valueOf(parser.getDecimalValue());
-      case VALUE_TRUE, VALUE_FALSE -> NODES.booleanNode(parser.getBooleanValue());
-      default -> NODES.nullNode();
+      case VALUE_NUMBER_FLOAT -> parser.getDecimalValue();
+      case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
+      default -> null;
     };
   }
 
-  static byte[] write(JsonNode value) throws IOException {
+  static byte[] bytes(JsonObject json) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (JsonGenerator out = FACTORY.createGenerator(bytes)) {
-      write(out, value);
+    try (JsonGenerator out = FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
+      write(
+          out,
+          json,
+          value -> {
+            throw unknown(value);
+          });
     }
     return bytes.toByteArray();
   }
 
-  private static void write(JsonGenerator out, JsonNode value) throws IOException {
-    switch (value.getNodeType()) {
-      case OBJECT -> {
-        out.writeStartObject();
-        for (Map.Entry<String, JsonNode> field : value.properties()) {
-          out.writeFieldName(field.getKey());
-          write(out, field.getValue());
-        }
-        out.writeEndObject();
+  /** Returns a value on one line. */
+  public static String line(Object value, Form form) {
+    return text(value, form, ObjectWriteContext.empty());
+  }
+
+  /** Returns a value on as many lines as are readable. */
+  static String pretty(Object value, Form form) {
+    return text(
+        value,
+        form,
+        new ObjectWriteContext.Base() {
+          @Override
+          public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter();
+          }
+        });
+  }
+
+  private static String text(Object value, Form form, ObjectWriteContext context) {
+    StringWriter text = new StringWriter();
+    try (JsonGenerator out = FACTORY.createGenerator(context, text)) {
+      write(out, value, form);
+    }
+    return text.toString();
+  }
+
+  /** Returns the exception for a value that a {@link Form} does not know. */
+  public static IllegalStateException unknown(Object value) {
+    return new IllegalStateException("JSON has no form for " + value.getClass());
+  }
+
+  // A switch on types would cost the start of a node and of its companion a generated class.
+  private static void write(JsonGenerator out, @Nullable Object value, Form form) {
+    if (value == null) {
+      out.writeNull();
+    } else if (value instanceof String text) {
+      out.writeString(text);
+    } else if (value instanceof Number number) {
+      out.writeNumber(number.toString());
+    } else if (value instanceof Boolean flag) {
+      out.writeBoolean(flag);
+    } else if (value instanceof JsonObject object) {
+      write(out, object.fields(), form);
+    } else if (value instanceof Map<?, ?> fields) {
+      out.writeStartObject();
+      for (Map.Entry<?, ?> field : fields.entrySet()) {
+        out.writeName(String.valueOf(field.getKey()));
+        write(out, field.getValue(), form);
       }
-      case ARRAY -> {
-        out.writeStartArray();
-        for (JsonNode element : value) {
-          write(out, element);
-        }
-        out.writeEndArray();
+      out.writeEndObject();
+    } else if (value instanceof Collection<?> elements) {
+      out.writeStartArray();
+      for (Object element : elements) {
+        write(out, element, form);
       }
-      case STRING -> out.writeString(value.textValue());
-      case NUMBER -> out.writeNumber(value.asText());
-      case BOOLEAN -> out.writeBoolean(value.booleanValue());
-      default -> out.writeNull();
+      out.writeEndArray();
+    } else if (value instanceof Raw raw) {
+      out.writeRawValue(raw.json());
+    } else {
+      write(out, form.apply(value), form);
     }
   }
 }

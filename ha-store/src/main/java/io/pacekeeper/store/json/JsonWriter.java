@@ -1,7 +1,5 @@
 package io.pacekeeper.store.json;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
@@ -13,22 +11,22 @@ import org.jspecify.annotations.Nullable;
  * are left out to keep documents small.
  */
 public final class JsonWriter {
-  private final ObjectNode node;
+  private final JsonObject node;
 
-  private JsonWriter(ObjectNode node) {
+  private JsonWriter(JsonObject node) {
     this.node = node;
   }
 
   public static JsonWriter empty() {
-    return new JsonWriter(JsonNodeFactory.instance.objectNode());
+    return new JsonWriter(new JsonObject());
   }
 
   /** Wraps an existing object, so that it can be nested in another. */
-  public static JsonWriter of(ObjectNode node) {
+  public static JsonWriter of(JsonObject node) {
     return new JsonWriter(node);
   }
 
-  public ObjectNode node() {
+  public JsonObject node() {
     return node;
   }
 
@@ -79,13 +77,13 @@ public final class JsonWriter {
 
   /** Puts an object, empty or not. */
   public JsonWriter object(String name, JsonWriter value) {
-    node.set(name, value.node);
+    node.put(name, value.node);
     return this;
   }
 
   /** Puts an object unless it is empty. */
   JsonWriter objectUnlessEmpty(String name, JsonWriter value) {
-    return value.node.isEmpty() ? this : object(name, value);
+    return value.node.fields().isEmpty() ? this : object(name, value);
   }
 
   /** Puts an object with an object for each entry, empty or not. */

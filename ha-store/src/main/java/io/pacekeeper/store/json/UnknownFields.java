@@ -1,8 +1,9 @@
 package io.pacekeeper.store.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of a stored document that a later version wrote and this version does not know. They
@@ -12,12 +13,23 @@ import java.util.Map;
  * @param fields the unknown fields of an object, by name
  * @param nested the unknown fields of its nested objects, by name
  */
-public record UnknownFields(Map<String, JsonNode> fields, Map<String, UnknownFields> nested) {
+public record UnknownFields(
+    Map<String, @Nullable Object> fields, Map<String, UnknownFields> nested) {
   public static final UnknownFields NONE = new UnknownFields(Map.of(), Map.of());
 
   public UnknownFields {
-    fields = Map.copyOf(fields);
+    fields = Collections.unmodifiableMap(new LinkedHashMap<>(fields)); // A value may be null.
     nested = Map.copyOf(nested);
+  }
+
+  /** Returns a copy with another text in a field, or without that field if the text is null. */
+  public UnknownFields with(String name, @Nullable String text) {
+    Map<String, @Nullable Object> all = new LinkedHashMap<>(fields);
+    all.remove(name);
+    if (text != null) {
+      all.put(name, text);
+    }
+    return new UnknownFields(all, nested);
   }
 
   boolean isEmpty() {
@@ -28,10 +40,14 @@ public record UnknownFields(Map<String, JsonNode> fields, Map<String, UnknownFie
    * Adds the fields to an object that is about to be written. Those of a nested object that no
    * longer exists are dropped.
    */
-  public void addTo(ObjectNode target) {
-    fields.forEach(target::putIfAbsent);
+  public void addTo(JsonObject target) {
+    fields.forEach((name, value) -> {
+      if (!target.has(name)) {
+        target.put(name, value);
+      }
+    });
     nested.forEach((name, extras) -> {
-      if (target.get(name) instanceof ObjectNode child) {
+      if (target.get(name) instanceof JsonObject child) {
         extras.addTo(child);
       }
     });

@@ -2,11 +2,11 @@ package io.pacekeeper.store.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableSortedMap;
 import io.pacekeeper.core.activations.ActivationLog;
 import io.pacekeeper.core.activations.ActivationLog.LoggedActivation;
 import io.pacekeeper.core.activations.DepartedNode;
+import io.pacekeeper.core.document.ActionLog;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.HistoryDocument;
@@ -32,7 +32,8 @@ class ActivationLogFormatTest {
   private static final ReportDocument REPORT =
       new ReportDocument("i1", OrderNumber.NONE, false, ImmutableSortedMap.of());
   private static final HistoryDocument HISTORY =
-      new HistoryDocument(List.of(), List.of(new DepartedNode("node1", AT, LOG.with(null))));
+      new HistoryDocument(
+          List.of(), List.of(new DepartedNode("node1", AT, LOG.with(null))), ActionLog.EMPTY);
 
   @Test
   void aLogIsReadAsItWasWritten() {
@@ -44,8 +45,8 @@ class ActivationLogFormatTest {
   /** Older versions ignore a field that they do not know, but fail on a word or format. */
   @Test
   void aLogAddsOneFieldAndChangesNothingElse() {
-    ObjectNode report = DocumentFormat.write(REPORT.withLog(LOG));
-    ObjectNode history = DocumentFormat.write(HISTORY);
+    JsonObject report = DocumentFormat.write(REPORT.withLog(LOG));
+    JsonObject history = DocumentFormat.write(HISTORY);
     report.remove("log");
     history.remove("departed");
 
@@ -55,12 +56,12 @@ class ActivationLogFormatTest {
 
   @Test
   void theLogThatAnOlderVersionHasKeptFromAFormerIncarnationDoesNotCount() {
-    ObjectNode kept = DocumentFormat.write(REPORT.withLog(LOG)).put("incarnation", "i2");
+    JsonObject kept = DocumentFormat.write(REPORT.withLog(LOG)).put("incarnation", "i2");
 
     assertThat(((ReportDocument) read(Kind.REPORT, kept)).log()).isNull();
   }
 
-  private static Document read(Kind kind, ObjectNode json) {
+  private static Document read(Kind kind, JsonObject json) {
     JsonReader fields = JsonReader.of(DocumentFormat.parse(DocumentFormat.bytes(json)));
     Document document = DocumentFormat.read(kind, fields);
     assertThat(fields.extras()).isEqualTo(UnknownFields.NONE);

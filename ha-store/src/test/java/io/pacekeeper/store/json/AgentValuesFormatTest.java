@@ -2,7 +2,6 @@ package io.pacekeeper.store.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.CloneTransition;
 import io.pacekeeper.core.document.ConfigDocument;
@@ -36,7 +35,7 @@ class AgentValuesFormatTest {
                     Set.of("n3"),
                     Machine.UNKNOWN,
                     ""));
-    ObjectNode json = DocumentFormat.write(lease);
+    JsonObject json = DocumentFormat.write(lease);
 
     assertThat(DocumentFormat.read(Kind.LEASE, JsonReader.of(json))).isEqualTo(lease);
 
@@ -51,7 +50,7 @@ class AgentValuesFormatTest {
         new LeaseDocument(
                 LeaseDocument.State.RELEASED, "i", Duration.ofSeconds(10), Duration.ofSeconds(1))
             .dead(LeaseDocument.Host.KEPT);
-    ObjectNode json = DocumentFormat.write(kept);
+    JsonObject json = DocumentFormat.write(kept);
 
     assertThat(json.has("host")).as("a word that releases refuse").isFalse();
     assertThat(DocumentFormat.read(DocumentFormat.kindOf(kept), JsonReader.of(json)))

@@ -2,8 +2,6 @@ package io.pacekeeper.store.json;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
@@ -34,7 +32,7 @@ class FeatureSetOneTest {
         "CONFIG", "TERM", "ELECTED", "NODE", "MEMBER", "LEASE", "ORDERS", "REPORT", "FENCING"
       })
   void whatItWritesIsReadAndNothingOfItIsUnknownOrLost(Kind kind) throws IOException {
-    ObjectNode json = json("written", kind);
+    JsonObject json = json("written", kind);
     JsonReader fields = JsonReader.of(json);
     Document document = DocumentFormat.read(kind, fields);
     assertThat(fields.extras()).isEqualTo(UnknownFields.NONE);
@@ -93,15 +91,16 @@ class FeatureSetOneTest {
         .isEqualTo(new ChangeNote("old", "join of old", Instant.parse("2026-05-05T05:05:05Z")));
   }
 
-  private static void requireAllOf(JsonNode wanted, JsonNode actual, String where) {
-    if (!wanted.isObject()) {
+  private static void requireAllOf(Object wanted, Object actual, String where) {
+    if (!(wanted instanceof JsonObject object)) {
       assertThat(actual).as(where).isEqualTo(wanted);
       return;
     }
-    for (Map.Entry<String, JsonNode> field : wanted.properties()) {
+    for (Map.Entry<String, Object> field : object.fields().entrySet()) {
       String path = where + "." + field.getKey();
-      assertThat(actual.get(field.getKey())).as(path).isNotNull();
-      requireAllOf(field.getValue(), actual.get(field.getKey()), path);
+      Object value = ((JsonObject) actual).get(field.getKey());
+      assertThat(value).as(path).isNotNull();
+      requireAllOf(field.getValue(), value, path);
     }
   }
 
@@ -109,7 +108,7 @@ class FeatureSetOneTest {
     return DocumentFormat.read(kind, JsonReader.of(json(folder, kind)));
   }
 
-  private static ObjectNode json(String folder, Kind kind) throws IOException {
+  private static JsonObject json(String folder, Kind kind) throws IOException {
     String name =
         "/feature-set-1/%s/%s.json".formatted(folder, kind.name().toLowerCase(Locale.ROOT));
     try (InputStream file = FeatureSetOneTest.class.getResourceAsStream(name)) {

@@ -126,8 +126,9 @@ class FullPolicyFormatTest {
 
   @Test
   void olderNodesDoNotSeeWhatTheyMustNotRun() {
-    assertThat(DocumentFormat.write(CONFIG).at("/applications/shop/resources").fieldNames())
-        .toIterable()
-        .containsExactly("cart");
+    JsonReader shop =
+        JsonReader.of(DocumentFormat.write(CONFIG)).object("applications").object("shop");
+
+    assertThat(shop.object("resources").names()).containsExactly("cart");
   }
 }

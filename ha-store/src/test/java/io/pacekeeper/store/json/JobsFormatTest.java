@@ -3,7 +3,6 @@ package io.pacekeeper.store.json;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.OrderNumber;
@@ -17,7 +16,7 @@ class JobsFormatTest {
       new ReportDocument("i1", OrderNumber.NONE, false, new TreeMap<>())
           .withJobs(new ReportDocument.Jobs(List.of("job fax keeps failing"), true));
 
-  private static ReportDocument read(ObjectNode json) {
+  private static ReportDocument read(JsonObject json) {
     return (ReportDocument) DocumentFormat.read(DocumentKey.Kind.REPORT, JsonReader.of(json));
   }
 

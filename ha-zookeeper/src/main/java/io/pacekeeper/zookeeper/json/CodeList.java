@@ -1,8 +1,8 @@
 package io.pacekeeper.zookeeper.json;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableSortedSet;
 import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.JsonReader;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
@@ -25,18 +25,23 @@ public final class CodeList {
   private CodeList() {}
 
   /** Replaces the list in the JSON of a member by its name, and returns the list. */
-  public static byte[] moveOut(ObjectNode member) {
-    byte[] list = DocumentFormat.bytes(member.objectNode().set(AGENTS, member.remove(AGENTS)));
-    member.put("format", DocumentChunks.FORMAT).put(POINTER, DocumentChunks.name(list));
+  public static byte[] moveOut(JsonObject member) {
+    byte[] list = DocumentFormat.bytes(new JsonObject().put(AGENTS, member.get(AGENTS)));
+    member
+        .remove(AGENTS)
+        .put("format", DocumentChunks.FORMAT)
+        .put(POINTER, DocumentChunks.name(list));
     return list;
   }
 
   /** Removes the list's name from the JSON of a member and returns it, or null if there is none. */
-  public static @Nullable String takeName(ObjectNode member) {
-    if (member.path("format").asInt() != DocumentChunks.FORMAT || !member.has(POINTER)) {
+  public static @Nullable String takeName(JsonObject member) {
+    if (!DocumentChunks.hasItsFormat(member) || !member.has(POINTER)) {
       return null;
     }
-    return member.put("format", DocumentFormat.FORMAT).remove(POINTER).asText();
+    String name = member.text(POINTER);
+    member.put("format", DocumentFormat.FORMAT).remove(POINTER);
+    return name;
   }
 
   /** Reads the JSON of a list. */

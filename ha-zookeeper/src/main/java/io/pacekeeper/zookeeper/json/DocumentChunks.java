@@ -1,9 +1,9 @@
 package io.pacekeeper.zookeeper.json;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.hash.Hashing;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.store.json.JsonWriter;
 import java.io.ByteArrayInputStream;
@@ -48,10 +48,13 @@ public final class DocumentChunks {
   /** A chunk ends where so many bits of a rolling hash are zero. */
   private static final int ZERO_BITS = 15;
 
-  private static final long[] BYTE_HASHES =
-      IntStream.range(0, 256)
-          .mapToLong(value -> Hashing.murmur3_128().hashInt(value).asLong())
-          .toArray();
+  /** In a class of its own, because most nodes never cut a document. */
+  private static final class ByteHashes {
+    static final long[] ALL =
+        IntStream.range(0, 256)
+            .mapToLong(value -> Hashing.murmur3_128().hashInt(value).asLong())
+            .toArray();
+  }
 
   private static final Pattern NAME = Pattern.compile("chunk-[0-9a-f]{32}");
 
@@ -65,7 +68,7 @@ public final class DocumentChunks {
     List<byte[]> chunks = new ArrayList<>();
     long hash = 0;
     for (int from = 0, end = 1; end <= whole.length; end++) {
-      hash = (hash << 1) + BYTE_HASHES[whole[end - 1] & 0xFF];
+      hash = (hash << 1) + ByteHashes.ALL[whole[end - 1] & 0xFF];
       int size = end - from;
       if (end == whole.length
           || size == MAX_CHUNK_BYTES
@@ -96,14 +99,17 @@ public final class DocumentChunks {
   }
 
   /** Returns the chunks that a document's own znode lists; none if it is no such header. */
-  public static List<String> names(ObjectNode own) {
-    List<String> names =
-        own.path("format").asInt() == FORMAT ? JsonReader.of(own).textArray("chunks") : List.of();
+  public static List<String> names(JsonObject own) {
+    List<String> names = hasItsFormat(own) ? JsonReader.of(own).textArray("chunks") : List.of();
     if (names.size() > MAX_BYTES / MIN_CHUNK_BYTES
         || !names.stream().allMatch(DocumentChunks::isName)) {
       throw new IllegalArgumentException("its list of chunks is damaged");
     }
     return names;
+  }
+
+  static boolean hasItsFormat(JsonObject json) {
+    return json.get("format") instanceof Number format && format.longValue() == FORMAT;
   }
 
   public static byte[] compress(byte[] chunk) {

@@ -1,8 +1,7 @@
 package io.pacekeeper.zookeeper.json;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.pacekeeper.store.json.JsonArray;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.JsonReader;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -50,14 +49,14 @@ public final class DocumentParts {
   }
 
   /** Takes the header off the JSON of a document's own znode; null if the document is whole. */
-  public static @Nullable Header takeHeader(ObjectNode main) {
-    JsonNode removed = main.remove("parts");
-    if (removed == null) {
+  public static @Nullable Header takeHeader(JsonObject main) {
+    if (!main.has("parts")) {
       return null;
     }
-    if (!(removed instanceof ObjectNode object)) {
+    if (!(main.get("parts") instanceof JsonObject object)) {
       throw new IllegalArgumentException("the field 'parts' should be an object");
     }
+    main.remove("parts");
     JsonReader fields = JsonReader.of(object);
     int count = fields.integer("count");
     if (count < 0 || count > MAX_PARTS) {
@@ -68,27 +67,27 @@ public final class DocumentParts {
   }
 
   /** Adds the content of a part to what was before it; the part has to be of the same writing. */
-  public static void join(ObjectNode before, Header header, int number, ObjectNode part) {
+  public static void join(JsonObject before, Header header, int number, JsonObject part) {
     JsonReader fields = JsonReader.of(part);
     if (!fields.text("stamp").equals(header.stamp()) || fields.integer("part") != number) {
       throw new IllegalArgumentException(
           "its part " + number + " belongs to another version of the document");
     }
-    if (!(part.get("content") instanceof ObjectNode content)) {
+    if (!(part.get("content") instanceof JsonObject content)) {
       throw new IllegalArgumentException("its part " + number + " has no content");
     }
     merge(before, content);
   }
 
-  private static void merge(ObjectNode before, ObjectNode content) {
-    for (Map.Entry<String, JsonNode> field : content.properties()) {
-      JsonNode there = before.get(field.getKey());
-      if (there == null) {
-        before.set(field.getKey(), field.getValue());
-      } else if (there instanceof ObjectNode object
-          && field.getValue() instanceof ObjectNode more) {
+  private static void merge(JsonObject before, JsonObject content) {
+    for (Map.Entry<String, @Nullable Object> field : content.fields().entrySet()) {
+      Object there = before.get(field.getKey());
+      if (!before.has(field.getKey())) {
+        before.put(field.getKey(), field.getValue());
+      } else if (there instanceof JsonObject object
+          && field.getValue() instanceof JsonObject more) {
         merge(object, more);
-      } else if (there instanceof ArrayNode array && field.getValue() instanceof ArrayNode more) {
+      } else if (there instanceof JsonArray array && field.getValue() instanceof JsonArray more) {
         array.addAll(more);
       } else {
         throw new IllegalArgumentException("two parts have the field '" + field.getKey() + "'");

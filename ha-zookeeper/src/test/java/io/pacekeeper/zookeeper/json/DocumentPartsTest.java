@@ -4,17 +4,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonObject;
 import org.junit.jupiter.api.Test;
 
 /** Reads large documents as releases up to 0.2.0 have split them. */
 class DocumentPartsTest {
-  private final ObjectNode document =
+  private final JsonObject document =
       json("{'parts': {'count': 2, 'stamp': 's'}, 'list': [1], 'map': {'a': {'x': 1}}}");
   private final DocumentParts.Header header = DocumentParts.takeHeader(document);
 
-  private static ObjectNode json(String text) {
+  private static JsonObject json(String text) {
     return DocumentFormat.parse(text.replace('\'', '"').getBytes(UTF_8));
   }
 
