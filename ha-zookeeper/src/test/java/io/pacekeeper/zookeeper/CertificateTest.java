@@ -35,10 +35,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Nodes and administrators who prove by a certificate of their own who they are. */
-@ResourceLock("companions of this JVM")
+@Isolated("handshakes need the processors, and the tests start companions")
 @Tag("slow")
 class CertificateTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

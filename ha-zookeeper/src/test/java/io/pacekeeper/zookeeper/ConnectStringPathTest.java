@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
@@ -140,6 +141,19 @@ class ConnectStringPathTest {
     try (HaNode separate = node("node2", "").chroot(advised("the chroot", refusal)).join();
         HaNode asBefore = node("node3", path).join()) {
       assertThat(nodesOf(asBefore)).containsExactly(separate.name(), "node3");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/prod, ''", "'', /prod"})
+  void aNodeThatIsRefusedBesideANamesakeEndsWithAnError(String existing, String mistaken) {
+    node("node1", existing).join().close();
+
+    try (HaNode refused = node("node2", mistaken).start()) {
+      assertThat(refused.whenClosed())
+          .failsWithin(Duration.ofSeconds(30))
+          .withThrowableThat()
+          .withMessageContaining("could run its services twice");
     }
   }
 

@@ -35,6 +35,7 @@ import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.core.json.PackageVersion;
 
 /** What {@code join} says when a node has no connection, or no right: where, and the true cause. */
 @Tag("slow")
@@ -150,14 +151,11 @@ class JoinFailureTest {
       Class<?> check = old.loadClass(JacksonCheck.class.getName());
       assertThatThrownBy(() -> call(check, "require"))
           .hasToString(
-              "%s: the class path has no usable Jackson: Pacekeeper needs jackson-databind 2.15 or newer, and jackson-core and jackson-annotations of the same version, but found %s in %s"
+              "%s: the class path has no usable Jackson: Pacekeeper needs tools.jackson.core:jackson-core 3.0 or newer, but found %s in %s"
                   .formatted(
                       HaException.class.getName(),
-                      com.fasterxml.jackson.databind.cfg.PackageVersion.VERSION,
-                      com.fasterxml.jackson.databind.JsonNode.class
-                          .getProtectionDomain()
-                          .getCodeSource()
-                          .getLocation()));
+                      PackageVersion.VERSION,
+                      PackageVersion.class.getProtectionDomain().getCodeSource().getLocation()));
     }
   }
 

@@ -6,18 +6,26 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.JoinException;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.programs.ChildJvm;
+import io.pacekeeper.programs.Ensemble;
 import io.pacekeeper.programs.OwnNetwork;
+import io.pacekeeper.programs.Ports;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import io.pacekeeper.zookeeper.fixture.RawClient;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -123,15 +131,34 @@ class OpenClusterTest {
   }
 
   @Test
-  void aRefusedNodeJoinsOnceAnotherHasCreatedTheCluster() {
-    try (HaNode waiting = node().start()) {
+  void aRefusedNodeThatNobodyWaitsForEndsWithTheRefusal() {
+    try (HaNode refused = node().start()) {
+      assertThat(refused.whenClosed())
+          .failsWithin(TIMEOUT)
+          .withThrowableThat()
+          .withMessageContaining("would be open to everybody");
+    }
+  }
+
+  @Test
+  void aNodeThatHasJoinedOutlastsARefusal() throws Exception {
+    try (Ensemble ensemble = ensembleAt(ownAddress());
+        TcpProxy tunnel = new TcpProxy(server.connectString());
+        HaNode running =
+            withAgent(node(tunnel.connectString()))
+                .sessionTimeout(Duration.ofSeconds(2))
+                .lease(Duration.ofSeconds(2))
+                .join()) {
+      tunnel.redirect(ensemble.connectString());
+      tunnel.cut();
+
       await()
           .atMost(TIMEOUT)
-          .until(() -> waiting.joinProblem().orElse("").contains("would be open"));
+          .until(() -> running.connectionProblem().orElse("").contains("could run programs"));
 
-      node().node("node2").noCredentials(true).join().close();
-
-      await().atMost(TIMEOUT).until(() -> waiting.localStatus().connected());
+      tunnel.redirect(server.connectString());
+      tunnel.cut();
+      await().atMost(TIMEOUT).until(() -> running.localStatus().connected());
     }
   }
 
@@ -175,5 +202,57 @@ class OpenClusterTest {
       }
       await().atMost(TIMEOUT).until(() -> running.connectionProblem().isEmpty());
     }
+  }
+
+  @Test
+  void localhostIsNotExemptIfItsEnsembleHasAnotherAddress() throws Exception {
+    try (Ensemble ensemble = ensembleAt(ownAddress())) {
+      String servers = ensemble.connectString();
+
+      assertRefused(node(servers));
+      assertThatThrownBy(ZooKeeperClusterClient.builder(servers).cluster("shop")::exists)
+          .hasMessageContaining("would be open to everybody");
+
+      node(servers).noCredentials(true).join().close();
+      node(servers).join().close();
+      assertThatThrownBy(withAgent(node(servers))::join).hasMessageContaining("could run programs");
+    }
+  }
+
+  @Test
+  void anEnsembleOnLoopbackNeedsNoSetting() throws Exception {
+    try (Ensemble ensemble = ensembleAt("127.0.0.1")) {
+      String servers = ensemble.connectString();
+
+      assertThat(ZooKeeperClusterClient.builder(servers).cluster("shop").exists()).isFalse();
+      node(servers).join().close();
+    }
+  }
+
+  private ZooKeeperNode.Builder withAgent(ZooKeeperNode.Builder node) {
+    return node.agentFolder(folder)
+        .resource(Resource.of("printer", new AgentDefinition("ocf:shop:Printer")).build());
+  }
+
+  private String ownAddress() {
+    return network.connectString().replaceFirst(":.*", "");
+  }
+
+  /** Starts an ensemble of one member, which takes its clients on loopback. */
+  private Ensemble ensembleAt(String host) throws IOException {
+    return new Ensemble(
+        folder,
+        1,
+        List.of(
+            "tickTime=1000",
+            "initLimit=10",
+            "syncLimit=5",
+            "standaloneEnabled=false",
+            "server.1=%s:%s:%s".formatted(host, Ports.reserve(), Ports.reserve())),
+        file ->
+            ChildJvm.command(
+                List.of("-Xmx128m", "-XX:TieredStopAtLevel=1"),
+                QuorumPeerMain.class.getName(),
+                file));
   }
 }

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
@@ -13,6 +17,7 @@ import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction.Create;
 import io.pacekeeper.programs.ChildJvm;
+import io.pacekeeper.programs.OwnNetwork;
 import io.pacekeeper.programs.TcpProxy;
 import io.pacekeeper.store.Credentials;
 import io.pacekeeper.zookeeper.companion.CompanionSettings;
@@ -20,6 +25,7 @@ import io.pacekeeper.zookeeper.connection.ConnectionTrial;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.fixture.LayerUser;
 import io.pacekeeper.zookeeper.fixture.TlsServer;
+import io.pacekeeper.zookeeper.store.ZooKeeperLayer;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -27,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** A server that takes TLS with a client's certificate and nothing else. */
 @Tag("slow")
@@ -109,6 +118,48 @@ class TlsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"true", "false"})
+  void aNameThatTheCertificateLacksIsNamedUnlessNobodyChecksIt(String fipsMode) {
+    assumeTrue(OwnNetwork.exists(), OwnNetwork.MISSING);
+    try (TcpProxy other = OwnNetwork.to(server.connectString())) {
+      ZooKeeperOptions options =
+          secure().withServers(other.connectString()).withProperty("zookeeper.fips-mode", fipsMode);
+      ZooKeeperOptions unchecked =
+          options.withProperty("zookeeper.ssl.hostnameVerification", "false");
+      String lack =
+          "the server's certificate lacks the name %s: connect with a name that it has"
+              .formatted(other.connectString().replaceFirst(":.*", ""));
+
+      try (ZooKeeperLayer node = new ZooKeeperLayer(options, "node1")) {
+        node.start(_ -> {});
+        await()
+            .atMost(TIMEOUT)
+            .untilAsserted(() -> assertThat(node.connectionProblem()).contains(lack));
+      }
+      await().atMost(TIMEOUT).until(() -> ConnectionTrial.explain(options).startsWith(lack));
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> ConnectionTrial.explain(unchecked).startsWith("the server answers"));
+    }
+  }
+
+  @Test
+  void theCompanionGetsTheTlsSettingsOfNetty() {
+    String name = "io.netty.handler.ssl.defaultEndpointVerificationAlgorithm";
+    System.setProperty(name, "NONE");
+    try {
+      SortedMap<String, String> settings = new CompanionSettings("node1", secure()).toMap();
+      System.clearProperty(name);
+
+      CompanionSettings.of(settings);
+
+      assertThat(System.getProperty(name)).isEqualTo("NONE");
+    } finally {
+      System.clearProperty(name);
+    }
+  }
+
   @Test
   void theCompanionOfANodeWithOpenSslConnectsWithoutTheNativeLibrary() {
     ZooKeeperOptions node = secure().withCredentials(Credentials.of("ann", "secret".toCharArray()));
@@ -144,7 +195,35 @@ class TlsTest {
   }
 
   @Test
-  void soIsAMissingFileOfAPassword() {
+  void aNodeWaitsQuietlyForItsKeyStoreAndJoinsWhenThatIsThere() throws IOException {
+    Path late = directory.resolve("late.p12");
+    ZooKeeperNode.Builder builder =
+        ZooKeeperNode.builder(server.connectString())
+            .cluster("late")
+            .node("node1")
+            .companion(Companion.OFF)
+            .joinTimeout(Duration.ofSeconds(8));
+    server.clientProperties().forEach(builder::property);
+    builder.property("zookeeper.ssl.keyStore.location", late.toString());
+    Logger netty = (Logger) LoggerFactory.getLogger("io.netty.channel.ChannelInitializer");
+    ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.start();
+    netty.addAppender(log);
+
+    try (HaNode node = builder.build()) {
+      assertThatThrownBy(node::join).hasMessageContaining("the key store cannot be used");
+      assertThat(log.list).as("stack traces of failed attempts").hasSize(1);
+
+      Files.copy(directory.resolve("client.p12"), late);
+
+      await().atMost(TIMEOUT).until(() -> node.localStatus().connected());
+    } finally {
+      netty.detachAppender(log);
+    }
+  }
+
+  @Test
+  void aMissingFileOfAPasswordIsNamed() {
     ZooKeeperOptions options =
         secure().withProperty("zookeeper.ssl.keyStore.passwordPath", "missing.secret");
 

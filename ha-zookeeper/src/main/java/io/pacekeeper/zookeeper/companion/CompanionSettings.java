@@ -44,7 +44,7 @@ public record CompanionSettings(String node, ZooKeeperOptions options) {
       map.put(IDENTITY + count++, identity);
     }
     options.properties().forEach((name, value) -> map.put(PROPERTY + name, value));
-    SystemProperties.addTo(map, List.of("zookeeper.", "jute."));
+    SystemProperties.addTo(map, List.of("zookeeper.", "jute.", "io.netty.handler.ssl."));
     // The companion lacks the native library of OpenSSL, so it keeps the JDK's TLS.
     map.keySet().removeIf(name -> name.endsWith(".zookeeper.ssl.sslProvider"));
     return map;

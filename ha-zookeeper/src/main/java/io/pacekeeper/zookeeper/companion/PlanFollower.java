@@ -1,6 +1,5 @@
 package io.pacekeeper.zookeeper.companion;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
@@ -10,6 +9,7 @@ import io.pacekeeper.core.lease.DeathReport;
 import io.pacekeeper.core.lease.PreparedDeath;
 import io.pacekeeper.store.companion.SmallDocuments;
 import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.store.json.UnknownFields;
 import io.pacekeeper.zookeeper.access.AccessTracker;
@@ -159,7 +159,7 @@ final class PlanFollower {
       return null;
     }
     byte[] bytes = zooKeeper.getData(paths.of(key), false, stat);
-    ObjectNode json = SmallDocuments.parse(bytes);
+    JsonObject json = SmallDocuments.parse(bytes);
     if (key.kind() == DocumentKey.Kind.MEMBER) {
       CodeList.takeName(json);
     }

@@ -152,6 +152,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         Suppliers.memoizeWithExpiration(
             () -> ConnectionTrial.explain(options), CHECK_EVERY_NANOS, TimeUnit.NANOSECONDS);
     boolean expected = true;
+    String noSession = "";
     while (!closed) {
       try {
         session.repair();
@@ -163,8 +164,11 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
         if (zooKeeper == null) {
           // Tell the node why a crash could not be reported now. Prefer a fault that is already
           // known, such as a refused login, to the vaguer "no session" that results from it.
-          boolean known = obstacles.hasFault() && !obstacles.current().startsWith(NO_SESSION);
-          reportObstacle(obstacles, known ? obstacles.current() : NO_SESSION + ": " + cause.get());
+          boolean known = obstacles.hasFault() && !obstacles.current().equals(noSession);
+          if (!known) {
+            noSession = NO_SESSION + ": " + cause.get();
+          }
+          reportObstacle(obstacles, known ? obstacles.current() : noSession);
           LockSupport.parkNanos(POLL_INTERVAL_NANOS);
           continue;
         }
@@ -207,6 +211,9 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     Code code = e instanceof KeeperException failure ? failure.code() : null;
     if (code == Code.NONODE) {
       return options.describe() + " does not exist";
+    }
+    if (code != null && session.hasLoginFailed() && errors.needsLogin(code)) {
+      return errors.loginFailed();
     }
     boolean denied = code == Code.NOAUTH || code == Code.SESSIONCLOSEDREQUIRESASLAUTH;
     if (denied && options.credentials() == null && !options.hasLogin()) {

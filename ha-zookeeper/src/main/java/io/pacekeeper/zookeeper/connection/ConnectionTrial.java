@@ -28,6 +28,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.X509Exception;
 import org.jspecify.annotations.Nullable;
 
@@ -176,6 +177,10 @@ public final class ConnectionTrial {
       if (e instanceof SocketTimeoutException || e.getCause() instanceof SocketTimeoutException) {
         return NO_ANSWER;
       }
+      String lacksName = new ServerNameCheck(options.clientConfig()).explain(e, server);
+      if (lacksName != null) {
+        return lacksName;
+      }
       return wasClosed(e) || wasClosed(e.getCause()) ? closes : sentence(e);
     } catch (X509Exception | RuntimeException e) {
       return sentence(e);
@@ -188,7 +193,9 @@ public final class ConnectionTrial {
    */
   private static String ask(InetSocketAddress server, ZooKeeperOptions options)
       throws IOException, X509Exception {
-    QuestionSockets sockets = new QuestionSockets(options.clientConfig());
+    ZKClientConfig config = options.clientConfig();
+    QuestionSockets sockets =
+        new QuestionSockets(config, new ServerNameCheck(config).isLeftToTheJdk());
     try (DeadlineSocket socket =
         new DeadlineSocket(options.usesTls() ? TIMEOUT : TIMEOUT.dividedBy(2))) {
       return text(EnsembleAnswers.write(ServerFacts.COMMAND, server, sockets, socket));

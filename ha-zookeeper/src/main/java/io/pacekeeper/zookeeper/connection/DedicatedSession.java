@@ -29,9 +29,12 @@ public final class DedicatedSession implements AutoCloseable {
   private final class Handle implements Watcher {
     private volatile boolean connected;
     private volatile boolean over;
+    private volatile boolean loginFailed;
     private volatile @Nullable Long lostNanos;
     private volatile @Nullable ZooKeeper zooKeeper;
-    private final ClientThreads threads = new ClientThreads(options.servers(), null);
+    private final ClientThreads threads =
+        new ClientThreads(
+            KeyStoreWait.around(options.servers(), options, () -> over || closed), null);
 
     boolean isOver() {
       return over || threads.hasEnded() || isRefused() || isLostForLong();
@@ -62,12 +65,10 @@ public final class DedicatedSession implements AutoCloseable {
           daemon(() -> replaceQuietly(this));
         }
         case Closed -> over = true;
-        case AuthFailed -> {
-          // Only the state tells a refusal from a JAAS file that has no section for ZooKeeper.
-        }
-        case SaslAuthenticated -> {
-          // SyncConnected arrives before this event.
-        }
+        // The client goes on without a login, unless its state says that it is refused.
+        case AuthFailed -> loginFailed = options.hasSaslLogin();
+        // SyncConnected arrives before this event.
+        case SaslAuthenticated -> loginFailed = false;
         default -> {
           if (connected) {
             lostNanos = System.nanoTime();
@@ -115,6 +116,12 @@ public final class DedicatedSession implements AutoCloseable {
   public @Nullable ZooKeeper connected() {
     Handle current = handle;
     return current != null && current.connected && !current.isOver() ? current.zooKeeper : null;
+  }
+
+  /** Returns whether the client has failed to log in, and has connected without its login. */
+  public boolean hasLoginFailed() {
+    Handle current = handle;
+    return current != null && current.loginFailed;
   }
 
   /** Lets the next client be created at once: this one has worked, or the need is urgent. */

@@ -1,5 +1,6 @@
 package io.pacekeeper.zookeeper.connection;
 
+import io.pacekeeper.zookeeper.connection.Refusal.Cure;
 import java.util.Arrays;
 import java.util.Objects;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -39,7 +40,7 @@ final class Logins {
         ? new Refusal(
             "ZooKeeper's client is in FIPS mode, its default, which forbids this DIGEST-MD5 login: set -D%s=false here and on the servers, or log in with Kerberos or a certificate"
                 .formatted(FIPS_MODE),
-            true)
+            Cure.SETTING)
         : null;
   }
 }

@@ -6,6 +6,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Objects;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ClientX509Util;
@@ -21,17 +23,42 @@ final class QuestionSockets {
   private static final long KEEP_NANOS = Duration.ofSeconds(5).toNanos();
 
   private final ZKClientConfig config;
+  private final boolean checksName;
   private @Nullable SSLSocketFactory factory;
   private long readNanos;
 
   QuestionSockets(ZKClientConfig config) {
+    this(config, false);
+  }
+
+  /** If {@code checksName} is set, a handshake fails unless the certificate names the server. */
+  QuestionSockets(ZKClientConfig config, boolean checksName) {
     this.config = config;
+    this.checksName = checksName;
   }
 
   Socket secured(Socket socket, InetSocketAddress server) throws IOException, X509Exception {
-    return config.getBoolean(ZKClientConfig.SECURE_CLIENT)
-        ? factory().createSocket(socket, server.getHostString(), server.getPort(), true)
-        : socket;
+    if (!config.getBoolean(ZKClientConfig.SECURE_CLIENT)) {
+      return socket;
+    }
+    Socket secured = factory().createSocket(socket, server.getHostString(), server.getPort(), true);
+    if (checksName && secured instanceof SSLSocket tls) {
+      SSLParameters parameters = tls.getSSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+      tls.setSSLParameters(parameters);
+    }
+    return secured;
+  }
+
+  boolean canReadKeys() {
+    try {
+      factory();
+      return true;
+    } catch (SSLContextException e) {
+      return true; // The JDK lacks something else, which Netty's OpenSSL may have.
+    } catch (X509Exception e) {
+      return false;
+    }
   }
 
   /** A server has broken off, perhaps because the certificates were replaced meanwhile. */

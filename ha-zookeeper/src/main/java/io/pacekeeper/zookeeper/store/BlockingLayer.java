@@ -1,6 +1,7 @@
 package io.pacekeeper.zookeeper.store;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.internal.StoreUnreachableException;
 import io.pacekeeper.runtime.Clock;
 import io.pacekeeper.runtime.admin.StoreConnection;
 import io.pacekeeper.runtime.admin.Waiting;
@@ -63,7 +64,7 @@ public final class BlockingLayer implements AutoCloseable {
   public ZooKeeper connected() {
     ZooKeeper zooKeeper = layer.connected();
     if (zooKeeper == null) {
-      throw new HaException(name(options) + " does not answer");
+      throw new StoreUnreachableException(name(options) + " does not answer");
     }
     return zooKeeper;
   }
@@ -94,7 +95,7 @@ public final class BlockingLayer implements AutoCloseable {
               if (code == Code.OK) {
                 done.complete(null);
               } else {
-                done.completeExceptionally(new HaException(layer.errors().describe(code)));
+                done.completeExceptionally(layer.errors().failure(code));
               }
             });
     store.await(done);
@@ -116,17 +117,19 @@ public final class BlockingLayer implements AutoCloseable {
   private List<String> askWhoAmI() {
     ZooKeeper zooKeeper = connected();
     CompletableFuture<List<String>> names =
-        CompletableFuture.supplyAsync(() -> {
-          try {
-            List<ClientInfo> known = zooKeeper.whoAmI();
-            return Objects.requireNonNullElse(known, List.<ClientInfo>of()).stream()
-                .map(info -> info.getAuthScheme() + ":" + info.getUser())
-                .toList();
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return List.<String>of();
-          }
-        });
+        CompletableFuture.supplyAsync(
+            () -> {
+              try {
+                List<ClientInfo> known = zooKeeper.whoAmI();
+                return Objects.requireNonNullElse(known, List.<ClientInfo>of()).stream()
+                    .map(info -> info.getAuthScheme() + ":" + info.getUser())
+                    .toList();
+              } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return List.<String>of();
+              }
+            },
+            task -> Thread.ofPlatform().name("ha-zookeeper-who-am-i").daemon().start(task));
     return store.await(names);
   }
 
@@ -153,7 +156,7 @@ public final class BlockingLayer implements AutoCloseable {
                     "permission denied to list the clusters in %s of %s: name the cluster, as with pk --cluster"
                         .formatted(path, name(options))));
           } else {
-            names.completeExceptionally(new HaException(layer.errors().describe(code)));
+            names.completeExceptionally(layer.errors().failure(code));
           }
         },
         null);
@@ -187,10 +190,12 @@ public final class BlockingLayer implements AutoCloseable {
   /** Throws if this connection could not create the cluster's znode. Nothing is written. */
   public void requireRightToCreate() {
     CompletableFuture<Outcome> checked = new CompletableFuture<>();
+    layer.guard().readMembers(connected());
     Namesakes.check(connected(), options, checked::complete);
     Outcome outcome = store.await(checked);
     if (outcome.code() != Code.OK) {
-      throw new HaException(layer.errors().describe(outcome));
+      throw StoreUnreachableException.orRefusal(
+          ZooKeeperErrors.isOutage(outcome.code()), layer.errors().describe(outcome));
     }
     String refusal =
         options.isProtecting()
@@ -238,7 +243,7 @@ public final class BlockingLayer implements AutoCloseable {
             null);
     Code code = store.await(answer);
     if (code != Code.OK && code != Code.NOAUTH) {
-      throw new HaException(layer.errors().describe(code));
+      throw layer.errors().failure(code);
     }
     return code == Code.OK;
   }

@@ -5,6 +5,7 @@ import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.access.AccessLists;
 import io.pacekeeper.zookeeper.access.AccessTracker;
+import io.pacekeeper.zookeeper.connection.Refusal.Cure;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import java.nio.charset.StandardCharsets;
@@ -40,15 +41,20 @@ final class ContainerZnodes {
    *
    * @param code {@code OK}, {@code NONODE} if the cluster is absent or refused, or another error
    * @param reason explains the error, unless the code does
-   * @param lasting whether the error will persist until an administrator fixes it
+   * @param cure what ends the error
    */
-  record Outcome(Code code, @Nullable String reason, boolean lasting) {
+  record Outcome(Code code, @Nullable String reason, Cure cure) {
     Outcome(Code code, @Nullable String reason) {
-      this(code, reason, false);
+      this(code, reason, Cure.TIME);
     }
 
     Outcome(Code code) {
       this(code, null);
+    }
+
+    /** Returns whether ZooKeeper, and not one of the guards, has refused to create the cluster. */
+    boolean isDeniedCreation() {
+      return code == Code.NONODE && reason != null && cure == Cure.TIME;
     }
   }
 
@@ -74,19 +80,21 @@ final class ContainerZnodes {
         access::follow,
         zooKeeper,
         done,
-        () ->
-            ensure(
-                zooKeeper,
-                top(),
-                () -> {
-                  // Only the servers know the access list of a new root, whichever node made it.
-                  if (access.get().root() == null && !access.lists().areKnown()) {
-                    then(access::read, zooKeeper, done, () -> ensureBelow(zooKeeper, done));
-                  } else {
-                    ensureBelow(zooKeeper, done);
-                  }
-                },
-                done));
+        () -> {
+          guard.readMembers(zooKeeper);
+          ensure(
+              zooKeeper,
+              top(),
+              () -> {
+                // Only the servers know the access list of a new root, whichever node made it.
+                if (access.get().root() == null && !access.lists().areKnown()) {
+                  then(access::read, zooKeeper, done, () -> ensureBelow(zooKeeper, done));
+                } else {
+                  ensureBelow(zooKeeper, done);
+                }
+              },
+              done);
+        });
   }
 
   /** An asynchronous step that may fail. */
@@ -120,8 +128,10 @@ final class ContainerZnodes {
     ensure(zooKeeper, below(), () -> done.accept(outcome(guard.refusalToJoin())), done);
   }
 
-  private static Outcome outcome(@Nullable String refusal) {
-    return refusal == null ? new Outcome(Code.OK) : new Outcome(Code.NONODE, refusal, true);
+  private Outcome outcome(@Nullable String refusal) {
+    // A node with credentials needs no restart: it joins after pk access protect.
+    Cure cure = options.isProtecting() ? Cure.ADMINISTRATOR : Cure.SETTING;
+    return refusal == null ? new Outcome(Code.OK) : new Outcome(Code.NONODE, refusal, cure);
   }
 
   /** Returns the znodes above the cluster, and its root. */

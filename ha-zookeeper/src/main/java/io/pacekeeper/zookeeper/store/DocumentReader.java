@@ -1,11 +1,11 @@
 package io.pacekeeper.zookeeper.store;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.store.json.UnknownFields;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
@@ -68,7 +68,7 @@ public final class DocumentReader {
 
   /** Serializes and parses a document, to warm up the code that reads it. */
   static void rehearse(DocumentKey key, Document document) {
-    ObjectNode json = DocumentFormat.parse(DocumentFormat.bytes(DocumentFormat.write(document)));
+    JsonObject json = DocumentFormat.parse(DocumentFormat.bytes(DocumentFormat.write(document)));
     DocumentFormat.read(key.kind(), JsonReader.of(json));
   }
 
@@ -263,7 +263,7 @@ public final class DocumentReader {
         extras = UnknownFields.NONE;
       } else if (form == null || !form.holds(own, children)) {
         try {
-          ObjectNode json = joined();
+          JsonObject json = joined();
           String codeList = key.kind() == DocumentKey.Kind.MEMBER ? CodeList.takeName(json) : null;
           JsonReader fields = JsonReader.of(json);
           form =
@@ -282,8 +282,8 @@ public final class DocumentReader {
       }
     }
 
-    private ObjectNode joined() {
-      ObjectNode json = DocumentFormat.parse(own);
+    private JsonObject joined() {
+      JsonObject json = DocumentFormat.parse(own);
       List<String> chunks = json.has("chunks") ? DocumentChunks.names(json) : List.of();
       if (!chunks.isEmpty()) {
         children.keySet().retainAll(Set.copyOf(chunks));
@@ -297,7 +297,7 @@ public final class DocumentReader {
       return json;
     }
 
-    private ObjectNode content(int part) {
+    private JsonObject content(int part) {
       byte[] data = children.get(DocumentParts.name(part));
       if (data == null) {
         throw new IllegalArgumentException("its part " + part + " is missing");

@@ -1,13 +1,9 @@
 package io.pacekeeper.zookeeper.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.store.json.UnknownFields;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -21,7 +17,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The lease's content repeats the mark's name, so that a client learns the name without listing
  * the children. If a lease has a child, but its content names no mark, the client treats the lease
- * as unreadable.
+ * as unreadable. That covers a late write for a lease from before feature set 9, which had no mark
+ * to check. Such a write may match the new lease, but only damages it: the holder stops, and
+ * observers wait for {@code max-lease}.
+ *
+ * <p>This needs the new lease to have a mark, so one case is not covered. A node prepares its join
+ * before the upgrade to feature set 9, the join arrives after the deletion, and a second late write
+ * from before the upgrade then matches its version.
  */
 public final class LeaseIdentity {
   /** No lease has this mark, so its check fails. */
@@ -49,15 +51,12 @@ public final class LeaseIdentity {
     if (Objects.equals(mark, named(extras))) {
       return extras;
     }
-    Map<String, JsonNode> fields = new HashMap<>(extras.fields());
-    fields.compute(FIELD, (name, old) -> mark == null ? null : TextNode.valueOf(mark));
-    return new UnknownFields(fields, extras.nested());
+    return extras.with(FIELD, mark);
   }
 
   /** Returns the mark that the content of a lease names, or null. */
   static @Nullable String named(UnknownFields extras) {
-    JsonNode mark = extras.fields().get(FIELD);
-    return mark == null ? null : mark.textValue();
+    return extras.fields().get(FIELD) instanceof String mark ? mark : null;
   }
 
   /**

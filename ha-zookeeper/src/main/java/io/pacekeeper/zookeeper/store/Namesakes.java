@@ -4,6 +4,7 @@ import static io.pacekeeper.zookeeper.connection.ZooKeeperOptions.DEFAULT_CHROOT
 
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.runtime.log.BackgroundLog;
+import io.pacekeeper.zookeeper.connection.Refusal.Cure;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import io.pacekeeper.zookeeper.store.ContainerZnodes.Outcome;
@@ -213,7 +214,8 @@ final class Namesakes {
     return new Outcome(
         Code.NONODE,
         "cluster %1$s exists in %2$s, and a second one in %3$s could run its services twice: to stay in %3$s, %4$sgive the chroot %3$s; if you meant the other cluster, end all nodes that lack its path, and then give the servers %5$s"
-            .formatted(options.cluster(), other, options.chroot(), first, servers));
+            .formatted(options.cluster(), other, options.chroot(), first, servers),
+        Cure.SETTING);
   }
 
   private static String withoutDefault(String chroot) {
@@ -266,6 +268,7 @@ final class Namesakes {
                 options.chroot(),
                 options.path(),
                 other,
-                options.chroot()));
+                options.chroot()),
+        Cure.SETTING);
   }
 }

@@ -1,13 +1,17 @@
 package io.pacekeeper.zookeeper.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.zookeeper.access.AccessTracker;
+import io.pacekeeper.zookeeper.connection.EnsembleMembers;
 import io.pacekeeper.zookeeper.connection.ZnodePaths;
 import io.pacekeeper.zookeeper.connection.ZooKeeperOptions;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a node from creating an open cluster, which everybody can write to. Also keeps a node with
  * external agents from joining an open cluster. These checks are skipped if the user has set {@code
- * noCredentials}, or if all servers are on loopback. Each store connection has its own instance.
- * Thread-safe.
+ * noCredentials}, or if the connect string and all members of the ensemble are on loopback. Each
+ * store connection has its own instance. Thread-safe.
  *
  * <p>A node without agents may join an open cluster that already exists, such as one that an older
  * Pacekeeper has created. Having joined, that node may also recreate the open cluster if ZooKeeper
@@ -35,11 +39,32 @@ final class OpenClusterGuard {
 
   private boolean runsAgents;
 
+  /** Null until they are read, and if the servers do not show them. */
+  private volatile @Nullable EnsembleMembers members;
+
   OpenClusterGuard(ZooKeeperOptions options, AccessTracker access, boolean ofNode) {
     this.options = options;
     this.paths = options.paths();
     this.access = access;
     this.ofNode = ofNode;
+  }
+
+  /**
+   * Asks for the ensemble's members, because {@code localhost} may be one of several servers, or a
+   * tunnel. ZooKeeper answers in order, so they are known when any later request is answered.
+   */
+  void readMembers(ZooKeeper zooKeeper) {
+    zooKeeper.getConfig(
+        false,
+        (rc, _, _, data, _) -> {
+          Code code = Code.get(rc);
+          if (code == Code.OK) {
+            members = EnsembleMembers.parse(data == null ? "" : new String(data, UTF_8));
+          } else if (!ZooKeeperErrors.isLossOfConnection(code)) {
+            members = null;
+          }
+        },
+        null);
   }
 
   /**
@@ -53,7 +78,8 @@ final class OpenClusterGuard {
       return null;
     }
     return "%s does not exist, and would be open to everybody who reaches ZooKeeper: %s, or accept that with %s"
-        .formatted(options.describe(), protection(path), ofNode ? SETTING : "--no-credentials");
+            .formatted(options.describe(), protection(path), ofNode ? SETTING : "--no-credentials")
+        + whyLoopbackIsNotExempt();
   }
 
   private String protection(String missing) {
@@ -118,7 +144,15 @@ final class OpenClusterGuard {
 
   private String refusalOfAgents() {
     return "%s is open, so everybody who reaches ZooKeeper could run programs through this node's agents: accept that with --no-credentials, %s, until all nodes have a credentials file and you have run pk access protect"
-        .formatted(options.describe(), SETTING);
+            .formatted(options.describe(), SETTING)
+        + whyLoopbackIsNotExempt();
+  }
+
+  private String whyLoopbackIsNotExempt() {
+    EnsembleMembers known = members;
+    return known != null && options.isOnLoopback()
+        ? " (its ensemble is not on loopback: %s)".formatted(String.join(", ", known.hosts()))
+        : "";
   }
 
   /**
@@ -126,6 +160,8 @@ final class OpenClusterGuard {
    * conditions first.
    */
   private boolean mayBeOpen() {
-    return options.noCredentials() || options.isOnLoopback();
+    EnsembleMembers known = members;
+    return options.noCredentials()
+        || (known != null && options.isOnLoopback() && known.areOnLoopback());
   }
 }

@@ -1,5 +1,7 @@
 package io.pacekeeper.zookeeper.store;
 
+import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.internal.StoreUnreachableException;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.DocumentKey;
@@ -62,6 +64,18 @@ public final class ZooKeeperErrors {
     };
   }
 
+  /**
+   * Returns whether the code means that ZooKeeper is out of reach, and has not refused anything.
+   */
+  static boolean isOutage(Code code) {
+    return isLossOfConnection(code) && code != Code.AUTHFAILED;
+  }
+
+  /** Returns the exception for a request that has failed with this code. */
+  HaException failure(Code code) {
+    return StoreUnreachableException.orRefusal(isOutage(code), describe(code));
+  }
+
   /** Returns what a code means, as one sentence. */
   public String describe(Code code) {
     if (code == Code.NOAUTH) {
@@ -104,6 +118,19 @@ public final class ZooKeeperErrors {
     return "ZooKeeper at "
         + options.connectString()
         + " refused the login: check the name and its password or ticket (the log has details)";
+  }
+
+  /** Returns whether a client whose login has failed has got this error for lack of the login. */
+  public boolean needsLogin(Code code) {
+    // If there are credentials, only they give a role.
+    return code == Code.SESSIONCLOSEDREQUIRESASLAUTH
+        || (code == Code.NOAUTH && options.credentials() == null);
+  }
+
+  /** Returns the message for a login that has failed before ZooKeeper was asked. */
+  public String loginFailed() {
+    return "the SASL login for ZooKeeper at %s has failed: check that the ticket server answers, and the keytab or ticket that the JAAS file names"
+        .formatted(options.connectString());
   }
 
   private String whyDenied() {
