@@ -101,6 +101,15 @@ class EndpointAccessTest {
   }
 
   @Test
+  void theApplicationsMapperRenamesNoField() throws Exception {
+    try (ConfigurableApplicationContext context =
+        run("spring.jackson.property-naming-strategy=SNAKE_CASE")) {
+      assertThat(send(context, "GET", "").body()).contains("\"lastUpdated\"");
+      assertThat(send(context, "GET", "/ledger").body()).contains("\"assignedTo\"");
+    }
+  }
+
+  @Test
   void itsOwnAccessDoes() throws Exception {
     try (ConfigurableApplicationContext context =
         run("management.endpoint.pacekeeper.access=unrestricted")) {

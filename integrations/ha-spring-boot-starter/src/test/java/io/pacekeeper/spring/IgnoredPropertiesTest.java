@@ -113,11 +113,19 @@ class IgnoredPropertiesTest {
                 "PACEKEEPER_CREDENTIALS_FILE",
                 "PACEKEEPER_NEW_PASSWORD",
                 "PACEKEEPER_FENCE_AGENTS",
+                "PACEKEEPER_ENV_https_proxy",
                 "PACEKEEPER_SERVICE_HOST",
                 "PACEKEEPER_WEB_SERVICE_PORT_HTTP",
                 "PACEKEEPER_WEB_PORT",
                 "PACEKEEPER_WEB_PORT_80_TCP_ADDR"))
         .isEmpty();
+  }
+
+  @Test
+  void aVariableForTheAgentsIsNoMisspelling() {
+    withVariables("PACEKEEPER_ENV_AWS_SHARED_CREDENTIALS_FILE");
+
+    assertThat(IgnoredProperties.refusals(environment)).isEmpty();
   }
 
   @Test

@@ -108,11 +108,36 @@ class JobRollbacksTest {
     }
   }
 
-  static class RollsBackForOthers extends Plain {
+  static class RollsBackForOthers extends Charges {
     @Transactional(rollbackFor = SQLException.class)
-    @Override
-    public void bill() throws IOException {
+    @HaJob(value = "billing", fixedRate = "24h")
+    public void bill() throws SQLException, IOException {
       chargeAndFail();
+    }
+  }
+
+  static class ThrowsAnything extends Charges {
+    @Transactional(rollbackFor = Exception.class)
+    @HaJob(value = "billing", fixedRate = "24h")
+    public void bill() throws Throwable {
+      chargeAndFail();
+    }
+  }
+
+  static class SwallowsItsTimeout extends Charges {
+    @Transactional
+    @HaJob(value = "billing", fixedRate = "24h", timeout = "1s")
+    public void bill(JobRun run) {
+      db.update("insert into charge values (1)");
+      Steps.blocking(run, 2);
+    }
+  }
+
+  static class HasABudget extends SwallowsItsTimeout {
+    @HaJob(value = "billing", fixedDelay = "24h", timeout = "1s")
+    @Override
+    public void bill(JobRun run) {
+      super.bill(run);
     }
   }
 
@@ -157,7 +182,7 @@ class JobRollbacksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(classes = {Plain.class, PlainOfJakarta.class})
+  @ValueSource(classes = {Plain.class, PlainOfJakarta.class, RollsBackForOthers.class})
   void aJobThatWouldCommitOnItsCheckedExceptionIsRefused(Class<?> job) {
     assertThat(contexts.refusal(WithTransactions.class, JdbcOfAnyKind.class, job))
         .contains(".bill throws IOException", "rollbackFor = Exception.class", "rollbackOn");
@@ -176,7 +201,9 @@ class JobRollbacksTest {
         RollsBack.class,
         RollsBackWithJakarta.class,
         Undeclared.class,
-        Interruptible.class
+        Interruptible.class,
+        ThrowsAnything.class,
+        SwallowsItsTimeout.class
       })
   void aFailedRunLeavesNothing(Class<?> job) {
     start(WithTransactions.class, job);
@@ -191,10 +218,16 @@ class JobRollbacksTest {
     assertThat(chargesAfter(Result.FAILED)).isEmpty();
   }
 
-  @ParameterizedTest
-  @ValueSource(classes = {Outbox.class, RollsBackForOthers.class})
-  void aJobThatHasChosenToCommitKeepsItsWork(Class<?> job) {
-    start(WithTransactions.class, job);
+  @Test
+  void aRunThatUsesItsTimeoutAsABudgetKeepsItsWork() {
+    start(WithTransactions.class, HasABudget.class);
+
+    assertThat(chargesAfter(Result.SUCCEEDED)).containsExactly(1);
+  }
+
+  @Test
+  void aJobThatHasChosenToCommitKeepsItsWork() {
+    start(WithTransactions.class, Outbox.class);
 
     assertThat(chargesAfter(Result.FAILED)).containsExactly(1);
   }

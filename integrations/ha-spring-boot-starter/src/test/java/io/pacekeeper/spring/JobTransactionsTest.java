@@ -14,7 +14,6 @@ import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.JobStatus.Result;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -66,8 +65,8 @@ class JobTransactionsTest {
       this.body = body;
     }
 
-    // A choice, so that the job starts, but none that covers what these tests throw.
-    @Transactional(rollbackFor = SQLException.class)
+    // Even with this choice, a run that gives up is rolled back.
+    @Transactional(noRollbackFor = Exception.class)
     @HaJob(value = "billing", fixedRate = "24h", stopTimeout = "${stop}")
     public void bill(JobRun run) throws Exception {
       body.run(run);

@@ -144,10 +144,10 @@ class JobsForEachTenantTest {
   }
 
   @Test
-  void aTimeoutDuringTheLastStageRefusesNothing() {
+  void aTimeoutDuringTheLastStageFailsTheRunAlthoughNoCallIsRefused() {
     startInTurn(true, "70s");
 
-    assertThat(resultAfter(100)).isEqualTo(Result.SUCCEEDED);
+    assertThat(resultAfter(100)).isEqualTo(Result.FAILED);
   }
 
   @Test

@@ -4,10 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.pacekeeper.api.Activation;
+import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.annotation.Demote;
+import io.pacekeeper.api.annotation.HaResource;
+import io.pacekeeper.api.annotation.Monitor;
+import io.pacekeeper.api.annotation.Promotable;
+import io.pacekeeper.api.annotation.Promote;
+import io.pacekeeper.api.annotation.Start;
+import io.pacekeeper.api.annotation.Stop;
 import io.pacekeeper.jobs.HaJob;
 import io.pacekeeper.jobs.Job;
+import io.pacekeeper.jobs.JobRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +25,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,6 +40,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.event.EventListener;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -106,6 +118,121 @@ class JobsInAnApplicationTest {
           .atMost(JobLimits.LONGEST_WAIT.dividedBy(2))
           .untilAsserted(
               () -> assertThat(context.getBean(Prices.class).found).containsExactly(true, true));
+    }
+  }
+
+  static class Pager {
+    final List<ClusterEvent.JobFailed> heard = new CopyOnWriteArrayList<>();
+
+    @HaJob(value = "offers", fixedRate = "24h")
+    void writeOffers() {
+      throw new IllegalStateException("no prices");
+    }
+
+    @EventListener
+    void page(ClusterEvent.JobFailed failed) {
+      heard.add(failed);
+    }
+  }
+
+  @Test
+  void aListenerHearsOfAFailedRun() {
+    try (var context = start(Pager.class)) {
+      await()
+          .atMost(Contexts.WAIT)
+          .untilAsserted(() ->
+              assertThat(context.getBean(Pager.class).heard)
+                  .extracting(ClusterEvent.JobFailed::error)
+                  .containsExactly("java.lang.IllegalStateException: no prices"));
+    }
+  }
+
+  @HaResource("ledger")
+  public static class SynchronizedLedger {
+    final List<String> events = new CopyOnWriteArrayList<>();
+
+    @Start
+    public synchronized void start() {
+      events.add("start");
+    }
+
+    @Stop
+    public synchronized void stop() {
+      events.add("stop");
+    }
+
+    @HaJob(value = "statement", fixedRate = "24h")
+    public synchronized void write(JobRun run) throws InterruptedException {
+      events.add("run");
+      run.activation().timer().pause(Duration.ofHours(1));
+    }
+  }
+
+  @Test
+  void theStopOfAFailedServiceGetsTheLockThatItsJobHolds() {
+    try (var context = start(SynchronizedLedger.class)) {
+      List<String> events = context.getBean(SynchronizedLedger.class).events;
+      await().atMost(Contexts.WAIT).until(() -> events.contains("run"));
+
+      context.getBean(HaNode.class).activation("ledger").orElseThrow().failed("planted");
+
+      await()
+          .atMost(Contexts.WAIT)
+          .untilAsserted(() -> assertThat(events).containsExactly("start", "run", "stop", "start"));
+    }
+  }
+
+  @HaResource("poller")
+  public static class Poller {
+    final AtomicInteger starts = new AtomicInteger();
+
+    @Start
+    public void start(Activation activation) {
+      boolean first = starts.incrementAndGet() == 1;
+      var _ = activation.timer().schedule(Duration.ZERO, () -> assertThat(first).isFalse());
+    }
+
+    @Stop
+    public void stop() {}
+  }
+
+  @Test
+  void aBeanWhoseTimerTaskThrowsIsRestarted() {
+    try (var context = start(Poller.class)) {
+      await().atMost(Contexts.WAIT).until(() -> context.getBean(Poller.class).starts.get() == 2);
+    }
+  }
+
+  @HaResource("store")
+  @Promotable
+  public static class Store {
+    volatile boolean promoted;
+    volatile boolean checkedAsPrimary;
+
+    @Start
+    public void start() {}
+
+    @Stop
+    public void stop() {}
+
+    @Promote
+    public void promote() {
+      promoted = true;
+    }
+
+    @Demote
+    public void demote() {}
+
+    @Monitor(interval = "100ms")
+    public void check() {
+      checkedAsPrimary = promoted;
+    }
+  }
+
+  @Test
+  void thePlainMonitorOfABeanChecksItsPrimary() {
+    try (var context = start(Store.class)) {
+      await().atMost(Contexts.WAIT).until(() -> context.getBean(Store.class).checkedAsPrimary);
     }
   }
 

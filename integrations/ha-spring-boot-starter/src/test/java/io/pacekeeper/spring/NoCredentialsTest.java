@@ -10,6 +10,7 @@ import io.pacekeeper.zookeeper.embedded.EmbeddedZooKeeper;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,23 @@ class NoCredentialsTest {
 
         join();
       }
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void anEmptyValueUnsetsTheFileButOpensNoClusterToTheNetwork(@TempDir Path folder) {
+    assumeTrue(OwnNetwork.exists(), OwnNetwork.MISSING);
+    environment.setProperty("pacekeeper.credentials-file", "");
+    try (EmbeddedZooKeeper server = new EmbeddedZooKeeper(folder)) {
+      server.start();
+      try (TcpProxy network = OwnNetwork.to(server.connectString())) {
+        environment.setProperty("pacekeeper.servers", network.connectString());
+        assertThatThrownBy(this::join).hasMessageContaining("would be open to everybody");
+      }
+
+      environment.setProperty("pacekeeper.servers", server.connectString());
+      join();
     }
   }
 }

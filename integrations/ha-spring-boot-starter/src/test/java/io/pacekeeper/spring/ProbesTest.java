@@ -99,6 +99,30 @@ class ProbesTest {
   }
 
   @Test
+  void aPodWhoseSettingsAreRefusedIsDownAndFailsItsLivenessProbe() throws Exception {
+    server.start();
+    ZooKeeperNode.builder(server.connectString() + "/prod")
+        .cluster("shop")
+        .node("node1")
+        .companion(Companion.OFF)
+        .join()
+        .close();
+
+    try (ConfigurableApplicationContext pod =
+        pod()
+            .run(
+                "--server.port=0",
+                "--spring.main.cloud-platform=kubernetes",
+                "--pacekeeper.servers=" + server.connectString(),
+                "--pacekeeper.cluster=shop",
+                "--pacekeeper.node=node2",
+                "--pacekeeper.companion=OFF")) {
+      await().atMost(TIMEOUT).until(() -> failing(pod).contains("liveness"));
+      await().atMost(TIMEOUT).until(() -> status(pod, "/actuator/health") == 503);
+    }
+  }
+
+  @Test
   void aPodWhoseNodeIsDisabledPassesAllProbesAndHasNoPage() throws Exception {
     try (ConfigurableApplicationContext pod =
         pod()

@@ -106,7 +106,7 @@ final class AdminEndpoint {
       return problem(429, MAX_REQUESTS + " changes are in progress on this node: try again later");
     }
     try {
-      return new WebEndpointResponse<>(work.get());
+      return new WebEndpointResponse<>(PlainValues.of(work.get()));
     } catch (ChangeRefusedException e) {
       return problem(status(e.reason()), String.valueOf(e.getMessage()));
     } catch (HaException | IllegalStateException e) {

@@ -38,7 +38,7 @@ final class IgnoredProperties {
    */
   private static final Pattern OF_OTHERS =
       Pattern.compile(
-          "pacekeeper\\.(zookeeper|archives|java\\.opts|new\\.password|credentials|fence\\.agents"
+          "pacekeeper\\.(zookeeper|archives|java\\.opts|new\\.password|credentials|fence\\.agents|env\\..*"
               + "|(.*\\.)?(service\\.(host|port.*)|port(\\[\\d+].*)?))");
 
   /**
@@ -132,7 +132,7 @@ final class IgnoredProperties {
     unknownIn(environment).forEach(unknown -> warnings.add(warning(unknown)));
     Binder settings = Binder.get(environment);
     if (Stream.of("pacekeeper.user", "pacekeeper.credentials-file")
-        .allMatch(key -> settings.bind(key, String.class).isBound())) {
+        .allMatch(key -> !settings.bind(key, String.class).orElse("").isEmpty())) {
       warnings.add(
           "pacekeeper.credentials-file is ignored, because pacekeeper.user is set: remove one of them");
     }

@@ -292,10 +292,11 @@ final class JobBeans implements BeanPostProcessor, SmartInitializingSingleton {
         given -> {
           try {
             Object result = job.invoke(bean.target(), given);
-            if (job.repeatsInterrupted() && !method.returnsStage()) {
-              // If the method has returned because the job is stopping, the run will be repeated.
-              // Throw here, inside the transaction, so that the partial work is rolled back.
-              CurrentRun.throwIfEndedEarly(run);
+            if ((job.repeatsInterrupted() || CurrentRun.hasTimedOut(run))
+                && !method.returnsStage()) {
+              // The run has failed or will be repeated. Throw here, inside the transaction, so that
+              // the partial work is rolled back.
+              CurrentRun.throwIfCutShort(run);
             }
             return result;
           } catch (RuntimeException | Error e) {

@@ -48,18 +48,26 @@ final class JobRollbacks implements TransactionAttributeSource {
     }
   }
 
-  /** Throws if a transactional job declares a checked exception but has no rollback rule. */
+  /** Throws if a transactional job declares a checked exception that has no rollback rule. */
   static void check(JobMethod job, Class<?> type, ListableBeanFactory beans) {
-    List<Class<?>> foreseen = foreseenBy(AopUtils.getMostSpecificMethod(job.method(), type));
-    if (!foreseen.isEmpty()
-        && JobTransaction.attributeOf(job, type, beans)
-            .map(rules -> rules instanceof InRun own ? own.declared : rules)
-            .filter(rules -> !rules.isReadOnly() && hasNoRule(rules, rule -> true))
-            .isPresent()) {
-      throw new IllegalArgumentException(
-          "%s throws %s, on which Spring would commit half of a failed run: set rollbackFor = Exception.class, or noRollbackFor to keep that half (rollbackOn or dontRollbackOn with Jakarta's annotation)"
-              .formatted(job, foreseen.get(0).getSimpleName()));
+    for (Class<?> foreseen : foreseenBy(AopUtils.getMostSpecificMethod(job.method(), type))) {
+      if (JobTransaction.attributeOf(job, type, beans)
+          .map(rules -> rules instanceof InRun own ? own.declared : rules)
+          .filter(rules -> !rules.isReadOnly() && hasNoRule(rules, rule -> covers(rule, foreseen)))
+          .isPresent()) {
+        throw new IllegalArgumentException(
+            "%s throws %s, on which Spring would commit half of a failed run: set rollbackFor = Exception.class, or noRollbackFor to keep that half (rollbackOn or dontRollbackOn with Jakarta's annotation)"
+                .formatted(job, foreseen.getSimpleName()));
+      }
     }
+  }
+
+  /** Spring can match a rule only against an instance, so this repeats its match by name. */
+  private static boolean covers(RollbackRuleAttribute rule, Class<?> thrown) {
+    // Of a Throwable, only an Exception needs a rule, because an Error rolls back anyway.
+    Class<?> checked = thrown == Throwable.class ? Exception.class : thrown;
+    return Stream.<Class<?>>iterate(checked, type -> type != Object.class, Class::getSuperclass)
+        .anyMatch(type -> type.getName().contains(rule.getExceptionName()));
   }
 
   /** Returns the checked exceptions that a method declares, except {@code InterruptedException}. */
@@ -114,12 +122,11 @@ final class JobRollbacks implements TransactionAttributeSource {
     }
 
     /**
-     * Returns whether a job's method has thrown an exception that it does not declare and that no
-     * rollback rule covers. Kotlin and {@code @SneakyThrows} throw checked exceptions in that way.
+     * Returns whether a job's method has thrown an exception that no rollback rule covers. Kotlin
+     * and {@code @SneakyThrows} throw checked exceptions without declaring them.
      */
     private boolean isUnforeseen(Throwable thrown) {
       return AnnotatedElementUtils.hasAnnotation(method, HaJob.class)
-          && foreseenBy(method).stream().noneMatch(type -> type.isInstance(thrown))
           && hasNoRule(declared, rule -> rule.getDepth(thrown) >= 0);
     }
 

@@ -31,6 +31,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * within Spring transactions. Standard JDBC needs the {@code Statement} object for that, but this
  * listener has only the connection. So it uses the PostgreSQL driver's own API, which can cancel
  * whatever a connection is executing.
+ *
+ * <p>On any database, it also rolls back a transaction during which the run fails by its timeout.
  */
 final class JobStatements implements TransactionExecutionListener, BeanPostProcessor {
   private static final Logger LOG = LoggerFactory.getLogger(JobStatements.class);
@@ -86,6 +88,9 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
     private final Connection connection;
     private final JobRun.Registration registration;
 
+    /** A transaction that begins after the timeout may clean up, or record the failure. */
+    private final boolean beganInTime;
+
     // Guarded by this.
     private @Nullable CompletableFuture<Boolean> request;
     private boolean committing;
@@ -95,6 +100,7 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
     Watched(JobRun run, Connection connection) {
       this.run = run;
       this.connection = connection;
+      this.beganInTime = !CurrentRun.hasTimedOut(run);
       this.registration = CurrentRun.watchStatements(this::cancel, this::abort);
     }
 
@@ -147,6 +153,10 @@ final class JobStatements implements TransactionExecutionListener, BeanPostProce
       synchronized (this) {
         if (request != null || over) {
           throw cannotCommit(null);
+        }
+        if (beganInTime && CurrentRun.hasTimedOut(run)) {
+          // The code in this transaction may have answered the interrupt by returning.
+          CurrentRun.throwIfCutShort(run);
         }
         committing = true;
       }

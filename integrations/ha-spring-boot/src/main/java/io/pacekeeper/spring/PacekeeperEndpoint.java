@@ -5,7 +5,6 @@ import static org.springframework.boot.actuate.endpoint.web.WebEndpointResponse.
 import static org.springframework.boot.actuate.endpoint.web.WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;
 
 import io.pacekeeper.api.ClusterStatus;
-import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.LocalStatus;
@@ -76,7 +75,7 @@ final class PacekeeperEndpoint {
 
   /** Returns the status. What only the store can tell is missing if it does not answer. */
   @ReadOperation
-  public Map<String, Object> status() {
+  public Map<String, @Nullable Object> status() {
     ClusterStatus status = null;
     String unknown = null;
     try {
@@ -96,21 +95,20 @@ final class PacekeeperEndpoint {
     if (status != null) {
       result.put("health", status.health());
       result.put("problems", status.problems());
-      // Spring turns the record into JSON. The format differs from that of pk, but must stay as it
-      // is, because clients rely on it.
+      // The format differs from that of pk, but must stay as it is, because clients rely on it.
       result.put("status", status);
     } else {
       result.put("problem", String.valueOf(unknown));
     }
     result.put("history", events.newestFirst());
-    return result;
+    return PlainValues.ofMap(result);
   }
 
   /** Returns why a resource is where it is, or null if there is no such resource. */
   @ReadOperation
-  public @Nullable Explanation explain(@Selector String resource) {
+  public @Nullable Map<String, @Nullable Object> explain(@Selector String resource) {
     try {
-      return node.explain(resource);
+      return PlainValues.ofRecord(node.explain(resource));
     } catch (IllegalArgumentException e) {
       return null;
     }
@@ -222,7 +220,7 @@ final class PacekeeperEndpoint {
     @ReadOperation
     public WebEndpointResponse<Object> explain(@Selector String resource) {
       try {
-        Explanation found = endpoint.explain(resource);
+        Map<String, @Nullable Object> found = endpoint.explain(resource);
         return found == null
             ? new WebEndpointResponse<>(STATUS_NOT_FOUND)
             : new WebEndpointResponse<>(found);
@@ -242,7 +240,7 @@ final class PacekeeperEndpoint {
       try {
         return endpoint
             .history(resource)
-            .map(WebEndpointResponse<Object>::new)
+            .map(history -> new WebEndpointResponse<Object>(PlainValues.ofRecord(history)))
             .orElseGet(() -> problem(STATUS_NOT_FOUND, resource + " is no job that has started"));
       } catch (HaException | IllegalStateException e) {
         return problem(STATUS_SERVICE_UNAVAILABLE, endpoint.whyUnknown(e));

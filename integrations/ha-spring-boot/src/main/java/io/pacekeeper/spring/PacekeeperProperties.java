@@ -222,7 +222,8 @@ record PacekeeperProperties(
     if (user != null && password != null) {
       return Credentials.of(user, password.toCharArray());
     }
-    if (credentialsFile == null) {
+    // An empty value lets a profile for development unset the file of production.
+    if (credentialsFile == null || credentialsFile.isEmpty()) {
       return Credentials.from(System.getenv());
     }
     // A standalone node ignores a missing file, because a development profile inherits this

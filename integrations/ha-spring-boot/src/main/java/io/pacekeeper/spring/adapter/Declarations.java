@@ -1,6 +1,7 @@
 package io.pacekeeper.spring.adapter;
 
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.internal.InvalidDefinitionException;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -55,9 +56,11 @@ final class Declarations {
       try {
         add(id, settings.getOrDefault(id, Settings.NONE), annotated.get(id));
       } catch (IllegalArgumentException | IllegalStateException e) {
-        String prefix = "resource " + id + ": ";
-        throw new IllegalArgumentException(
-            prefix + String.valueOf(e.getMessage()).replace(prefix, ""), e);
+        String problem =
+            e instanceof InvalidDefinitionException invalid && invalid.resource().equals(id)
+                ? invalid.problem()
+                : String.valueOf(e.getMessage());
+        throw new InvalidDefinitionException(id, problem, e);
       }
     }
   }
