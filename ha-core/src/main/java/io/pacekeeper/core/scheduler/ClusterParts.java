@@ -8,6 +8,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.LastPrimary;
+import io.pacekeeper.core.document.ReplicaScores;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.correction.Search;
@@ -39,6 +40,7 @@ final class ClusterParts implements MoveTrials {
   private final Instant now;
   private final MoveReach reach;
   private final ListMultimap<String, LastPrimary> lastPrimaries;
+  private final ListMultimap<String, ReplicaScores> replicaScores;
   private final TurnCounts counts;
   private final Set<String> unsettled;
 
@@ -52,6 +54,7 @@ final class ClusterParts implements MoveTrials {
     this.now = now;
     this.reach = new MoveReach(cib);
     this.lastPrimaries = Multimaps.index(cib.lastPrimaries(), LastPrimary::resource);
+    this.replicaScores = Multimaps.index(cib.replicaScores(), ReplicaScores::resource);
     Survey survey = survey(cib);
     this.counts = new TurnCounts(survey.counts());
     this.unsettled = survey.unsettled();
@@ -155,6 +158,7 @@ final class ClusterParts implements MoveTrials {
         start.restless(),
         start.shards(),
         start.graph().over(resources),
-        resources.keySet().stream().flatMap(id -> lastPrimaries.get(id).stream()).toList());
+        resources.keySet().stream().flatMap(id -> lastPrimaries.get(id).stream()).toList(),
+        resources.keySet().stream().flatMap(id -> replicaScores.get(id).stream()).toList());
   }
 }

@@ -14,6 +14,7 @@ import io.pacekeeper.core.scheduler.explain.ActionReasons;
 import io.pacekeeper.core.scheduler.explain.CodeObstacles;
 import io.pacekeeper.core.scheduler.explain.ExplainedDecision;
 import io.pacekeeper.core.scheduler.explain.Explanations;
+import io.pacekeeper.core.scheduler.explain.ScoreWords;
 import io.pacekeeper.core.scheduler.facts.DecisionIndex;
 import io.pacekeeper.core.scheduler.facts.NodeStatus;
 import io.pacekeeper.core.scheduler.facts.Pins;
@@ -69,17 +70,22 @@ public final class Scheduler {
   /** Returns the actions to carry out. */
   public static Transition schedule(Cib cib, Instant now) {
     Search search = new Search(now, false);
-    return transition(cib, search.decide(cib), search, now);
+    return transition(cib, search.decide(cib), search, now, ScoreWords.PRESENT);
   }
 
   /** Schedules without the guard against endless moves, to measure the guard's cost. */
   public static Transition scheduleUnguarded(Cib cib, Instant now) {
     Search search = new Search(now, false);
-    return transition(cib, search.decideUnguarded(cib), search, now);
+    return transition(cib, search.decideUnguarded(cib), search, now, ScoreWords.PRESENT);
   }
 
   /** Returns the transition, the scores, and what is left undone and why. */
   public static Inspection inspect(Cib cib, Instant now) {
+    return inspect(cib, now, ScoreWords.PRESENT);
+  }
+
+  /** Inspects a decision, and chooses the words for a move to a node with a higher score. */
+  public static Inspection inspect(Cib cib, Instant now, ScoreWords words) {
     Search search = new Search(now, true);
     SchedulingResult decided = search.decide(cib);
     DecisionIndex decisionIndex = decided.decisionIndex();
@@ -102,7 +108,8 @@ public final class Scheduler {
             new Withheld(step.operation(), step.name(), decisionIndex.nodeName(step.node())));
       }
     }
-    return new Inspection(transition(cib, decided, search, now), held, withheld, decision.scores());
+    return new Inspection(
+        transition(cib, decided, search, now, words), held, withheld, decision.scores());
   }
 
   /**
@@ -122,7 +129,7 @@ public final class Scheduler {
    */
   public static Explanation explain(
       Cib cib, String resource, Instant now, List<ResourceLocation> directives) {
-    return explainAll(cib, now, directives, CodeObstacles.NONE).of(resource);
+    return explainAll(cib, now, directives, CodeObstacles.NONE).of(resource).toExplanation();
   }
 
   /**
@@ -158,7 +165,7 @@ public final class Scheduler {
   }
 
   private static Transition transition(
-      Cib cib, SchedulingResult decided, Search search, Instant now) {
+      Cib cib, SchedulingResult decided, Search search, Instant now, ScoreWords words) {
     DecisionIndex decisionIndex = decided.decisionIndex();
     NodeStatus nodes = decided.nodes();
     ReportedResources reported = decided.reported();
@@ -168,7 +175,7 @@ public final class Scheduler {
                 decisionIndex, nodes, reported, now, addedBans(cib, decided), CodeObstacles.NONE);
     return TransitionBuilder.of(
         decided,
-        new ActionReasons(decisionIndex, nodes, reported, decided.decision(), explained),
+        new ActionReasons(decisionIndex, nodes, reported, decided.decision(), explained, words),
         search);
   }
 }

@@ -217,8 +217,7 @@ record ChangedCib(Cib cib, List<String> lines) {
   }
 
   private static OnFail onFail(ResourceDefinition definition, boolean promoted) {
-    return definition.monitors().stream()
-        .filter(monitor -> monitor.isFor(promoted))
+    return definition.monitorsFor(promoted).stream()
         .map(MonitorDefinition::onFail)
         .findFirst()
         .orElse(OnFail.RESTART);

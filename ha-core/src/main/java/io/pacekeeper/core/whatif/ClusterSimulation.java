@@ -5,6 +5,7 @@ import io.pacekeeper.core.policy.report.SimulationText;
 import io.pacekeeper.core.policy.simulate.Change;
 import io.pacekeeper.core.scheduler.Inspection;
 import io.pacekeeper.core.scheduler.Scheduler;
+import io.pacekeeper.core.scheduler.explain.ScoreWords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,8 +54,8 @@ public record ClusterSimulation(
   }
 
   /** Returns the {@link #transition} of an unchanged cluster, without playing it through. */
-  public static List<String> firstTransition(Cib cib, Instant now) {
-    return SummaryLines.of(cib, Scheduler.inspect(cib, now));
+  public static List<String> firstTransition(Cib cib, Instant now, ScoreWords words) {
+    return SummaryLines.of(cib, Scheduler.inspect(cib, now, words));
   }
 
   private static List<String> summaryLines(Cib cib, Inspection inspection) {

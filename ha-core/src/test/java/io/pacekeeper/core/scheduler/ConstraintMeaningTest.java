@@ -121,7 +121,7 @@ class ConstraintMeaningTest {
   void theExplanationOfAClonedGroupNamesTheMemberThatHasFailed() {
     String failed = "state b n1 stopped failed=start:restart failcount=INFINITY";
     assertThat(explain("b", CLONED, "node n2", failed))
-        .contains("run pk resource refresh b")
+        .contains("run pk resource cleanup b")
         .doesNotContain("clean up a");
   }
 

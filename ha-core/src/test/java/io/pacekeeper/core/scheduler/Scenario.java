@@ -147,8 +147,8 @@ public final class Scenario {
           tickets.put(rest.get(0), AttributeValue.word(TicketStatus.class, rest.get(1)));
       case "last-primary" -> {
         LastPrimary last = LastPrimary.of(rest.get(0), rest.get(1), Long.parseLong(rest.get(2)));
-        lastPrimaries.add(
-            rest.contains("awaited") ? last.awaited(last.token() + 1, NOW.plusSeconds(300)) : last);
+        // The wait has begun before any start of the scenario.
+        lastPrimaries.add(rest.contains("awaited") ? last.awaited(1, NOW.plusSeconds(300)) : last);
       }
       case "state" -> readState(rest);
       case "explain" -> explained.add(rest.get(0));
@@ -301,7 +301,8 @@ public final class Scenario {
         Set.of(),
         ShardPlacement.NONE,
         ConstraintGraph.of(starts.definitions(), Map.of(), extended, NOW),
-        lastPrimaries);
+        lastPrimaries,
+        /* replicaScores= */ List.of());
   }
 
   private PlacementOptions placement() {

@@ -101,7 +101,8 @@ class ShortcutTermsTest {
             Set.of(),
             ShardPlacement.NONE,
             ConstraintGraph.of(resources),
-            List.of());
+            List.of(),
+            /* replicaScores= */ List.of());
     assertThat(Scheduler.schedule(changed, Scenario.NOW))
         .as("%s", description)
         .isEqualTo(Scheduler.inspect(changed, Scenario.NOW).transition());

@@ -156,7 +156,13 @@ class TransitionInvariantsTest {
     forEachCluster((cib, transition) -> {
       for (String resource : cib.resources().keySet()) {
         Explanation explanation = Scheduler.explain(cib, resource, Scenario.NOW);
-        assertThat(explanation.assignedTo()).isEqualTo(transition.assignment().get(resource));
+        String assigned = transition.assignment().get(resource);
+        // The decision keeps a place on a node that is still joining, though nothing runs there.
+        boolean joining =
+            explanation.nodes().stream()
+                .anyMatch(
+                    one -> one.node().equals(assigned) && one.verdict().equals("is still joining"));
+        assertThat(explanation.assignedTo()).isEqualTo(joining ? null : assigned);
         assertThat(explanation.summary()).startsWith(resource + " ").endsWith(".");
         assertThat(explanation.remedy() == null)
             .as("%s", explanation)

@@ -11,6 +11,7 @@ import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.PlacementStrategy;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.policy.explain.Cause;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.Decision.Assigned;
 import io.pacekeeper.core.scheduler.engine.FailedStarts;
@@ -34,11 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Explains each action of a transition in a few words. */
 public final class ActionReasons {
-  /** The words that follow the target node's name in the reason for a move. */
-  public static final String HIGHER_SCORE = " has a higher score";
-
-  /** The reason given for stopping a disabled resource. */
-  public static final String STOPPED = "target-role is Stopped";
+  /** The reason for stopping a disabled resource. */
+  static final String STOPPED = "target-role is Stopped";
 
   private static final String RESTART = "restart";
 
@@ -47,6 +45,7 @@ public final class ActionReasons {
   private final ReportedResources reported;
   private final Decision decision;
   private final Supplier<ExplainedDecision> explanation;
+  private final ScoreWords scoreWords;
   private @Nullable ExplainedDecision explained;
 
   /** The reasons of the stops that no start follows; null until one is needed. */
@@ -63,12 +62,14 @@ public final class ActionReasons {
       NodeStatus nodes,
       ReportedResources reported,
       Decision decision,
-      Supplier<ExplainedDecision> explanation) {
+      Supplier<ExplainedDecision> explanation,
+      ScoreWords scoreWords) {
     this.decisionIndex = decisionIndex;
     this.nodes = nodes;
     this.reported = reported;
     this.decision = decision;
     this.explanation = explanation;
+    this.scoreWords = scoreWords;
   }
 
   DecisionIndex decisionIndex() {
@@ -90,16 +91,20 @@ public final class ActionReasons {
 
   /** Returns the reason for a step. */
   public String of(Step step) {
+    return cause(step).words();
+  }
+
+  Cause cause(Step step) {
     return switch (step.operation()) {
       case START -> start(step);
       case STOP -> stop(step);
-      case PROMOTE -> promote(step);
-      case DEMOTE -> demote(step);
-      case MONITOR -> "";
+      case PROMOTE -> new Cause(promote(step));
+      case DEMOTE -> new Cause(demote(step));
+      case MONITOR -> new Cause("");
     };
   }
 
-  private String start(Step step) {
+  private Cause start(Step step) {
     int r = step.resource();
     ResourceStatus status = reported.of(r);
     for (Place place : reported.places(r, step.name())) {
@@ -108,9 +113,9 @@ public final class ActionReasons {
       }
     }
     if (decisionIndex.resources.get(r).isAnonymousClone() || status.unclean().isEmpty()) {
-      return OrderedAction.INACTIVE;
+      return new Cause(OrderedAction.INACTIVE);
     }
-    return decisionIndex.nodeName(status.unclean().get(0).node()) + " is unclean";
+    return new Cause(decisionIndex.nodeName(status.unclean().get(0).node()) + " is unclean");
   }
 
   /** Returns whether the active instance moves to where this start is. */
@@ -119,14 +124,14 @@ public final class ActionReasons {
         && (!decisionIndex.resources.get(r).isAnonymousClone() || place.node() == start.node());
   }
 
-  private String stop(Step step) {
+  private Cause stop(Step step) {
     int r = step.resource();
     Place place = reported.place(r, step.name(), step.node());
     if (place == null) {
-      return OrderedAction.INACTIVE;
+      return new Cause(OrderedAction.INACTIVE);
     }
-    String reason = stopped(r, place, target(r, place), step.cause());
-    return reason.equals(RESTART) ? withoutStart(step) : reason;
+    Cause reason = stopped(r, place, target(r, place), step.cause());
+    return reason.words().equals(RESTART) ? new Cause(withoutStart(step)) : reason;
   }
 
   /**
@@ -182,35 +187,36 @@ public final class ActionReasons {
     return DecisionIndex.NOWHERE;
   }
 
-  private String stopped(int r, Place place, int target, @Nullable String cause) {
+  private Cause stopped(int r, Place place, int target, @Nullable String cause) {
     ResourceDefinition definition = decisionIndex.resources.get(r);
     int active = reported.places(r, place.name()).size();
     if (active > 1 && !definition.isAnonymousClone()) {
-      return "active on " + active + " nodes";
+      return new Cause("active on " + active + " nodes");
     }
-    String reason = toStop(r, place, target);
+    Cause reason = toStop(r, place, target);
     if (reason == null) {
-      reason = cause == null ? RESTART : decisionIndex.inNamesOfUser(cause);
+      reason = new Cause(cause == null ? RESTART : decisionIndex.inNamesOfUser(cause));
     }
     return reason;
   }
 
   /** Returns why a resource has to stop on a node, or null if another resource is the cause. */
-  private @Nullable String toStop(int r, Place place, int target) {
+  private @Nullable Cause toStop(int r, Place place, int target) {
     if (target == DecisionIndex.NOWHERE) {
       return forNowhere(r, place.name(), place.node());
     }
     if (place.phase() == Phase.FAILED) {
       boolean outdated = decisionIndex.nodes.get(place.node()).resource(place.name()).outdated();
       String failure = outdated ? "new parameters" : ReportedResources.describe(place.failure());
-      return target == place.node()
-          ? failure
-          : failure + ", and " + toMove(r, place.name(), place.node(), target);
+      return new Cause(
+          target == place.node()
+              ? failure
+              : failure + ", and " + toMove(r, place.name(), place.node(), target).words());
     }
     if (target != place.node()) {
       return toMove(r, place.name(), place.node(), target);
     }
-    return place.phase() == Phase.STOPPING ? RESTART : null;
+    return place.phase() == Phase.STOPPING ? new Cause(RESTART) : null;
   }
 
   private String promote(Step step) {
@@ -238,23 +244,30 @@ public final class ActionReasons {
       }
     }
     Place place = reported.place(r, step.name(), step.node());
-    return place == null ? "not to be promoted" : stopped(r, place, target(r, place), step.cause());
+    return place == null
+        ? "not to be promoted"
+        : stopped(r, place, target(r, place), step.cause()).words();
   }
 
   /** Returns why a resource was assigned to no node. */
-  String forNowhere(int r, String name) {
+  Cause forNowhere(int r, String name) {
     return forNowhere(r, name, DecisionIndex.NOWHERE);
   }
 
-  private String forNowhere(int r, String name, int current) {
+  private Cause forNowhere(int r, String name, int current) {
+    return !decisionIndex.isOrphan(r)
+            && decisionIndex.resources.get(r).targetRole() == TargetRole.STOPPED
+        ? new Cause(Cause.Kind.DISABLED, STOPPED, null)
+        : new Cause(whyNowhere(r, name, current));
+  }
+
+  private String whyNowhere(int r, String name, int current) {
     if (decisionIndex.isOrphan(r)) {
       return decisionIndex.resource(decisionIndex.resources.get(r).id()) >= 0
           ? "the instance is not configured any more"
           : "no application declares it";
     }
-    if (decisionIndex.resources.get(r).targetRole() == TargetRole.STOPPED) {
-      return STOPPED;
-    }
+
     if (decisionIndex.options.stopAllResources()) {
       return "stop-all-resources is on";
     }
@@ -310,7 +323,7 @@ public final class ActionReasons {
         && decisionIndex.resources.get(r).cloning() == null;
   }
 
-  private String toMove(int r, String name, int current, int target) {
+  private Cause toMove(int r, String name, int current, int target) {
     if (decisionIndex.resources.get(r).isSharded()) {
       // The members of a group follow the first one.
       List<Integer> group = decisionIndex.groupOf(r);
@@ -318,23 +331,29 @@ public final class ActionReasons {
       return toMoveShard(first, decisionIndex.engineName(first, name), current, target);
     }
     if (effectiveScore(r, current) < 0) {
-      return whyNot(r, name, current);
+      return new Cause(whyNot(r, name, current));
     }
     if (decision.score(r, target) > decision.score(r, current)) {
-      return decisionIndex.nodeName(target) + HIGHER_SCORE;
+      return higherScore(target);
     }
-    return decisionIndex.nodeName(target)
-        + (decisionIndex.options.placement().strategy() == PlacementStrategy.BALANCED
-            ? " has more capacity left"
-            : " has fewer resources");
+    return new Cause(
+        decisionIndex.nodeName(target)
+            + (decisionIndex.options.placement().strategy() == PlacementStrategy.BALANCED
+                ? " has more capacity left"
+                : " has fewer resources"));
   }
 
-  private String toMoveShard(int r, String name, int current, int target) {
+  private Cause toMoveShard(int r, String name, int current, int target) {
     if (!nodes.isAvailable(current) || decision.score(name, current) < 0) {
-      return whyNot(r, name, current);
+      return new Cause(whyNot(r, name, current));
     }
-    return decisionIndex.nodeName(target)
-        + (decision.score(name, target) >= Score.INFINITY ? HIGHER_SCORE : " has fewer shards");
+    return decision.score(name, target) >= Score.INFINITY
+        ? higherScore(target)
+        : new Cause(decisionIndex.nodeName(target) + " has fewer shards");
+  }
+
+  private Cause higherScore(int node) {
+    return new Cause(Cause.Kind.HIGHER_SCORE, scoreWords.of(decisionIndex.nodeName(node)), null);
   }
 
   private String whyNot(int r, String name, int node) {

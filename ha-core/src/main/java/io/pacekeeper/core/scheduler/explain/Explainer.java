@@ -1,8 +1,6 @@
 package io.pacekeeper.core.scheduler.explain;
 
 import io.pacekeeper.api.ClonePolicy;
-import io.pacekeeper.api.Explanation;
-import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.NodeState;
@@ -18,6 +16,10 @@ import io.pacekeeper.core.policy.explain.Cause;
 import io.pacekeeper.core.policy.explain.NodeCases;
 import io.pacekeeper.core.policy.explain.PlaceWords;
 import io.pacekeeper.core.policy.explain.PlaceWords.Instances;
+import io.pacekeeper.core.policy.explain.Remedy;
+import io.pacekeeper.core.policy.explain.Verdict;
+import io.pacekeeper.core.policy.explain.Verdict.Here;
+import io.pacekeeper.core.policy.explain.Verdict.PassedOver;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import io.pacekeeper.core.scheduler.engine.Decision.Assigned;
 import io.pacekeeper.core.scheduler.engine.EngineShards;
@@ -46,9 +48,8 @@ import org.jspecify.annotations.Nullable;
  * it can be a little too low.
  */
 public final class Explainer {
-  private static final String LEFT_ALONE = "left alone here";
-  private static final Comparator<NodeCase> HERE_FIRST =
-      Comparator.comparing(node -> !node.verdict().equals(LEFT_ALONE));
+  private static final Comparator<Verdict> HERE_FIRST =
+      Comparator.comparing(node -> !node.isHere());
 
   private final DecisionIndex decisionIndex;
   private final ReportedResources reported;
@@ -90,11 +91,28 @@ public final class Explainer {
       List<Assigned> places = decision.assigned(resource, name);
       this.target = places.isEmpty() ? DecisionIndex.NOWHERE : places.get(0).node();
     } else {
-      this.target = hold != null ? hold.node() : decision.node(resource);
+      this.target =
+          hold == null
+              ? decision.node(resource)
+              : isJoining(hold.node()) ? DecisionIndex.NOWHERE : hold.node();
     }
   }
 
-  public static Explanation explain(
+  /** Returns whether the resource counts as being on a node only until that has joined. */
+  private boolean isJoining(int node) {
+    return node != DecisionIndex.NOWHERE
+        && reported.of(resource).isUnsure()
+        && decisionIndex.resources.get(resource).agent() == null
+        && decisionIndex.nodes.get(node).membership() == Membership.PENDING
+        && decisionIndex
+                .nodes
+                .get(node)
+                .resource(decisionIndex.resources.get(resource).id())
+                .phase()
+            == Phase.UNKNOWN;
+  }
+
+  static Findings explain(
       ActionReasons reasons,
       int resource,
       String asked,
@@ -117,7 +135,9 @@ public final class Explainer {
             place.node(),
             "is blocked by " + ReportedResources.describe(place.failure()) + " on " + node,
             ReportedResources.unblocking(
-                name, node, decisionIndex.nodes.get(place.node()).resource(name)));
+                node,
+                decisionIndex.nodes.get(place.node()).resource(name),
+                decisionIndex.cleanup(name)));
       }
       if (decisionIndex.nodes.get(place.node()).maintenance()) {
         return new Hold(
@@ -189,45 +209,45 @@ public final class Explainer {
         "give " + id + " a higher stickiness, or change its constraints");
   }
 
-  private Explanation explain(Instant now) {
-    List<NodeCase> nodes = cases.all();
-    String remedy = null;
+  private Findings explain(Instant now) {
+    List<Verdict> nodes = cases.all();
+    Remedy remedy = null;
     if (hold != null) {
       nodes = nodes.stream().map(this::held).sorted(HERE_FIRST).toList();
       remedy = hold.remedy();
     } else if (target == DecisionIndex.NOWHERE) {
       remedy = remedy();
     }
-    String summary = summary() + ".";
+    Summary summary = summary();
     Hold left = hold == null ? leftRunning() : null;
     if (left != null) {
-      summary += " It " + left.reason() + ".";
+      summary = summary.and("It " + left.reason());
     }
     Instant attempt = reasons.nextAttempt(resource);
     if (attempt != null && (!shard || target == DecisionIndex.NOWHERE)) {
-      summary +=
-          isDelayedByDeath()
-              ? " It waits after the loss of a JVM, and is tried again at %s.".formatted(attempt)
-              : failsAfterItsStart()
-                  ? " It keeps failing, and is tried again at %s, or after its stop if that ends later."
-                      .formatted(attempt)
-                  : " Its start has failed, and is tried again at %s.".formatted(attempt);
+      summary =
+          summary.and(
+              isDelayedByDeath()
+                  ? "It waits after the loss of a JVM, and is tried again at %s".formatted(attempt)
+                  : failsAfterItsStart()
+                      ? "It keeps failing, and is tried again at %s, or after its stop if that ends later"
+                          .formatted(attempt)
+                      : "Its start has failed, and is tried again at %s".formatted(attempt));
       remedy =
           isDelayedByDeath()
               ? CrashedStart.advice(name)
-              : "remove the cause of the failure, which pk history shows";
+              : new Remedy.Text("remove the cause of the failure, which pk history shows");
     }
 
     if (decisionIndex.resources.get(resource).isSharded() && target != DecisionIndex.NOWHERE) {
       String until = new EngineShards(decisionIndex, reported).pausedUntil(resource, now);
-      summary += until == null ? keptGaps() : " No shard moves for balance until " + until + ".";
+      summary =
+          until == null
+              ? withKeptGaps(summary)
+              : summary.and("No shard moves for balance until " + until);
     }
-    return new Explanation(
-        name,
-        target == DecisionIndex.NOWHERE ? null : places(),
-        name + " " + summary,
-        nodes,
-        remedy);
+    return new Findings(
+        name, target == DecisionIndex.NOWHERE ? null : places(), summary, nodes, remedy);
   }
 
   private boolean failsAfterItsStart() {
@@ -245,7 +265,7 @@ public final class Explainer {
   }
 
   /** Explains why nodes have fewer shards than their share after failed starts. */
-  private String keptGaps() {
+  private Summary withKeptGaps(Summary summary) {
     String nodes =
         reported.of(resource).failures().stream()
             .filter(one -> one.failcount() >= Score.INFINITY && !one.name().equals(name))
@@ -254,20 +274,30 @@ public final class Explainer {
             .sorted()
             .collect(Collectors.joining(", "));
     return nodes.isEmpty()
-        ? ""
-        : " Shards that have failed on %s still count there, until that is forgotten or cleaned up."
-            .formatted(nodes);
+        ? summary
+        : summary.and(
+            "Shards that have failed on %s still count there, until that is forgotten or cleaned up"
+                .formatted(nodes));
   }
 
   /** Describes a node while the resource is left alone. */
-  private NodeCase held(NodeCase node) {
+  private Verdict held(Verdict node) {
+    if (isJoining(decisionIndex.node(node.node()))) {
+      return new Verdict(
+          node.node(),
+          List.of(new Verdict.Term(new Cause("pending"), node.score())),
+          node.score(),
+          new PassedOver("is still joining"),
+          List.of(),
+          null);
+    }
     boolean here = heldOn().contains(node.node());
-    return new NodeCase(
+    return new Verdict(
         node.node(),
         node.terms(),
         node.score(),
-        here ? LEFT_ALONE : "not considered",
-        null,
+        here ? new Here("left alone here") : PassedOver.NOT_CONSIDERED,
+        List.of(),
         node.promotion());
   }
 
@@ -300,36 +330,46 @@ public final class Explainer {
         .collect(Collectors.joining(", "));
   }
 
-  private String summary() {
+  private Summary says(String outlook) {
+    return says(outlook, null);
+  }
+
+  private Summary says(String outlook, @Nullable Cause reason) {
+    return new Summary(name + " " + outlook, reason);
+  }
+
+  private Summary summary() {
     if (hold != null) {
       String nowhere = hold.equals(leftRunning()) ? "starts nowhere" : "runs nowhere";
-      String where = target == DecisionIndex.NOWHERE ? nowhere : "is left alone";
-      return where + ", because it " + hold.reason();
+      String where =
+          target == DecisionIndex.NOWHERE && !isJoining(hold.node()) ? nowhere : "is left alone";
+      return says(where + ", because it " + hold.reason());
     }
     return several ? summaryOfClone() : summaryOfOne();
   }
 
-  private String summaryOfClone() {
+  private Summary summaryOfClone() {
     List<Assigned> assigned = decision.assigned(resource);
     if (assigned.isEmpty()) {
       return summaryOfOne();
     }
     List<Place> running =
         reported.of(resource).active().stream().filter(place -> !place.isStarting()).toList();
-    return PlaceWords.instances(
-        new Instances(
-            running.stream().map(place -> decisionIndex.nodeName(place.node())).toList(),
-            running.stream()
-                .filter(place -> place.promotion().stage() == Stage.PROMOTED)
-                .map(place -> decisionIndex.nodeName(place.node()))
-                .toList()),
-        new Instances(
-            assigned.stream().map(place -> decisionIndex.nodeName(place.node())).toList(),
-            assigned.stream()
-                .filter(Assigned::promoted)
-                .map(place -> decisionIndex.nodeName(place.node()))
-                .toList()),
-        running.size() < assigned.size() ? waiting() : cases.waiting());
+    return says(
+        PlaceWords.instances(
+            new Instances(
+                running.stream().map(place -> decisionIndex.nodeName(place.node())).toList(),
+                running.stream()
+                    .filter(place -> place.promotion().stage() == Stage.PROMOTED)
+                    .map(place -> decisionIndex.nodeName(place.node()))
+                    .toList()),
+            new Instances(
+                assigned.stream().map(place -> decisionIndex.nodeName(place.node())).toList(),
+                assigned.stream()
+                    .filter(Assigned::promoted)
+                    .map(place -> decisionIndex.nodeName(place.node()))
+                    .toList()),
+            running.size() < assigned.size() ? waiting() : cases.waiting()));
   }
 
   /** The engine does not know what a member waits for if an order holds back its whole group. */
@@ -342,7 +382,7 @@ public final class Explainer {
             .waitsOf(Act.reaching(decisionIndex.graphId(resource), false))
             .filter(wait -> wait.needed() && wait.failsWithout(this::staysDown))
             .filter(wait -> staysDown(wait.first()))
-            .map(wait -> new Cause("for " + wait.first().resource() + ", which cannot start", null))
+            .map(wait -> new Cause("for " + wait.first().resource() + ", which cannot start"))
             .findFirst()
             .orElse(null);
   }
@@ -353,59 +393,68 @@ public final class Explainer {
         && decision.steps().stream().noneMatch(step -> step.resource() == r);
   }
 
-  private String summaryOfOne() {
+  private Summary summaryOfOne() {
     List<Step> stops = steps(Operation.STOP);
     List<Step> starts = steps(Operation.START);
     if (stops.isEmpty() && starts.isEmpty()) {
       return summaryWithoutSteps();
     }
     if (starts.isEmpty()) {
-      String why = reasons.of(stops.get(0));
+      Cause why = reasons.cause(stops.get(0));
       if (target == DecisionIndex.NOWHERE) {
-        return "is to stop and run nowhere" + afterSlowStop() + ": " + why;
+        return says("is to stop and run nowhere" + afterSlowStop(), why);
       }
       String node = decisionIndex.nodeName(target);
       String places = nodes(stops);
-      return stops.stream().allMatch(stop -> stop.node() != target)
-              && active().stream().anyMatch(place -> place.node() == target)
-          ? "is on %s and stays there, and is to stop on %s: %s".formatted(node, places, why)
-          : "is to stop on %s, %s: %s"
-              .formatted(places, PlaceWords.waiting(List.of(), node, cases.waiting()), why);
+      boolean stays =
+          stops.stream().allMatch(stop -> stop.node() != target)
+              && active().stream().anyMatch(place -> place.node() == target);
+      return says(
+          stays
+              ? "is on %s and stays there, and is to stop on %s".formatted(node, places)
+              : "is to stop on %s, %s"
+                  .formatted(places, PlaceWords.waiting(List.of(), node, cases.waiting())),
+          why);
     }
-    String reason = reasons.of(starts.get(0));
+    Cause reason = reasons.cause(starts.get(0));
     if (stops.isEmpty()) {
-      return "is to start on " + decisionIndex.nodeName(target) + afterWhat() + ": " + reason;
+      return says("is to start on " + decisionIndex.nodeName(target) + afterWhat(), reason);
     }
-    return stops.size() == 1 && stops.get(0).node() == target
-        ? "is to restart on " + decisionIndex.nodeName(target) + afterSlowStop() + ": " + reason
-        : "is to move from %s to %s%s: %s"
-            .formatted(nodes(stops), decisionIndex.nodeName(target), afterSlowStop(), reason);
+    return says(
+        stops.size() == 1 && stops.get(0).node() == target
+            ? "is to restart on " + decisionIndex.nodeName(target) + afterSlowStop()
+            : "is to move from %s to %s%s"
+                .formatted(nodes(stops), decisionIndex.nodeName(target), afterSlowStop()),
+        reason);
   }
 
   /** Describes a resource with which nothing is to be done now. */
-  private String summaryWithoutSteps() {
+  private Summary summaryWithoutSteps() {
     List<Place> active = active();
     String node = target == DecisionIndex.NOWHERE ? null : decisionIndex.nodeName(target);
     if (active.isEmpty()) {
       Cause cause = waiting();
       return node == null
-          ? "runs nowhere: " + reasons.forNowhere(resource, name)
-          : PlaceWords.waiting(
-              List.of(), node, cause == null ? new Cause("for what it starts after", null) : cause);
+          ? says("runs nowhere", reasons.forNowhere(resource, name))
+          : says(
+              PlaceWords.waiting(
+                  List.of(), node, cause == null ? new Cause("for what it starts after") : cause));
     }
     Set<String> places = new TreeSet<>();
     active.forEach(place -> places.add(decisionIndex.nodeName(place.node())));
     Cause blocked = cases.stopWaits();
     if (blocked != null || node == null || !places.equals(Set.of(node))) {
-      return PlaceWords.waiting(places, node, blocked);
+      return says(PlaceWords.waiting(places, node, blocked));
     }
     ResourceState state = decisionIndex.nodes.get(target).resource(name);
     if (state.waitsForEarlierRun() && decisionIndex.resources.get(resource).handling().job()) {
-      return "waits to start on " + node + ", because an earlier run may go on: see pk status";
+      return says(
+          "waits to start on " + node + ", because an earlier run may go on: see pk status");
     }
-    return active.get(0).phase() == Phase.STARTING
-        ? "is starting on " + node
-        : "is on " + node + " and stays there";
+    return says(
+        active.get(0).phase() == Phase.STARTING
+            ? "is starting on " + node
+            : "is on " + node + " and stays there");
   }
 
   private String nodes(List<Step> steps) {
@@ -474,17 +523,19 @@ public final class Explainer {
   }
 
   /** Returns what has to change before the resource can run anywhere. */
-  private @Nullable String remedy() {
+  private Remedy remedy() {
     Lock lock = reported.of(resource).lock();
     if (lock != null) {
-      return "let it run on %s, or set shutdown-lock to false"
-          .formatted(decisionIndex.nodeName(lock.node()));
+      return new Remedy.Text(
+          "let it run on %s, or set shutdown-lock to false"
+              .formatted(decisionIndex.nodeName(lock.node())));
     }
-    return isWithoutCode()
-        ? cases.remedy()
-            + "; or, if it is not needed any more, pk resource forget "
-            + decisionIndex.resources.get(resource).id()
-        : cases.remedy();
+    if (!isWithoutCode()) {
+      return cases.remedy();
+    }
+    String id = decisionIndex.resources.get(resource).id();
+    Remedy forget = new Remedy.Text("if it is not needed any more, pk resource forget " + id);
+    return Remedy.joined("; or, ", List.of(cases.remedy(), forget));
   }
 
   /** Returns whether it is declared, but no member has code for it. */

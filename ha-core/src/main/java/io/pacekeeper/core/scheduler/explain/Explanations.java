@@ -1,6 +1,5 @@
 package io.pacekeeper.core.scheduler.explain;
 
-import io.pacekeeper.api.Explanation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.ShardPlacement;
 import io.pacekeeper.core.protocol.InstanceName;
@@ -20,7 +19,7 @@ public record Explanations(
    *
    * @throws IllegalArgumentException if there is no such resource
    */
-  public Explanation of(String name) {
+  public Findings of(String name) {
     int number = number(name);
     return Explainer.explain(
         reasons(), number, name, explained.cases(number, name), obstacles, now);
@@ -60,7 +59,8 @@ public record Explanations(
         decided.nodes(),
         decided.reported(),
         explained.decision(),
-        () -> explained);
+        () -> explained,
+        ScoreWords.PRESENT);
   }
 
   private int number(String name) {

@@ -13,6 +13,7 @@ import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.policy.explain.Cause;
 import io.pacekeeper.core.policy.explain.Phrases;
+import io.pacekeeper.core.policy.explain.Remedy;
 import io.pacekeeper.core.policy.working.Reason;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
@@ -88,7 +89,7 @@ final class LivePhrases implements Phrases {
     }
     for (Vacancy vacancy : reported.pins().hindsight().vacancies()) {
       if (vacancy.id().equals(id)) {
-        return new Cause("left to " + decisionIndex.resources.get(vacancy.service()).id(), null);
+        return new Cause("left to " + decisionIndex.resources.get(vacancy.service()).id());
       }
     }
     LocationConstraint location = origins.get(id);
@@ -99,12 +100,14 @@ final class LivePhrases implements Phrases {
         return unused;
       }
       boolean orphan = decisionIndex.isOrphan(number(resource));
-      return new Cause("no code for it", orphan ? null : "deploy its code on " + node.name());
+      return new Cause(
+          "no code for it", orphan ? null : new Remedy.Text("deploy its code on " + node.name()));
     }
     RuleLocations.Preference preference = decisionIndex.preferences.get(location);
     if (preference != null) {
       return new Cause(
-          preference.describe(), "run pk constraint remove " + preference.source().id());
+          preference.describe(),
+          new Remedy.Command("pk constraint remove " + preference.source().id()));
     }
     String words =
         location.rule() == null ? "location " + location.node() : "rule " + location.rule();
@@ -122,11 +125,13 @@ final class LivePhrases implements Phrases {
         if (directive.id().equals(GivenUpResources.ID)) {
           return new Cause(
               givenUp(decisionIndex.resources.get(number(resource)), words),
-              "run pk resource refresh " + directive.resource());
+              decisionIndex.cleanup(directive.resource()));
         }
+        boolean ban = location.score() <= -Score.INFINITY;
         return new Cause(
-            (location.score() <= -Score.INFINITY ? "banned" : words) + " (" + directive.id() + ")",
-            "run pk resource clear " + directive.resource());
+            ban ? Cause.Kind.BAN : Cause.Kind.OTHER,
+            (ban ? "banned" : words) + " (" + directive.id() + ")",
+            new Remedy.Command("pk resource clear " + directive.resource()));
       }
     }
     return new Cause(words, "change the constraint '" + words + "'");
@@ -204,20 +209,16 @@ final class LivePhrases implements Phrases {
     String names = String.join(" and ", banned);
     Instant end = endOfBans(banned, n);
     if (end != null) {
-      String id = InstanceName.resource(banned.get(0));
-      // Do not advise a cleanup for a job, because that would drop its open due times.
       return new Cause(
           "banned until %s after failures of %s".formatted(end, names),
-          decisionIndex.resources.get(number(primitive)).handling().job()
-              ? ReportedResources.refreshing(id)
-              : "run pk resource cleanup " + id);
+          decisionIndex.cleanup(banned.get(0)));
     }
     if (banned.isEmpty() || (failed && banned.contains(name(primitive)))) {
       return null;
     }
     return new Cause(
         (failed ? "failcount INFINITY of " : "avoided after repeated failures of ") + names,
-        ReportedResources.refreshing(banned.get(0)));
+        decisionIndex.cleanup(banned.get(0)));
   }
 
   /**
@@ -251,8 +252,8 @@ final class LivePhrases implements Phrases {
   }
 
   @Override
-  public String cleanup(WorkingPrimitive primitive, WorkingNode node) {
-    return ReportedResources.refreshing(name(primitive));
+  public Remedy cleanup(WorkingPrimitive primitive, WorkingNode node) {
+    return decisionIndex.cleanup(name(primitive));
   }
 
   @Override
@@ -270,26 +271,23 @@ final class LivePhrases implements Phrases {
       String node = decisionIndex.nodeName(stopped.node());
       return new Cause(
           "on-fail=stop after " + ReportedResources.describe(stopped.failure()) + " on " + node,
-          ReportedResources.refreshing(definition.id()));
+          decisionIndex.cleanup(definition.id()));
     }
     // It may be an administrator's request, too, which no target-role would end.
     return new Cause(
-        ActionReasons.STOPPED,
-        "run pk resource enable %s, or set its target-role to Started".formatted(definition.id()));
+        Cause.Kind.DISABLED, ActionReasons.STOPPED, new Remedy.Enable(definition.id()));
   }
 
   @Override
   public Cause leftAlone(WorkingPrimitive primitive) {
     Hold hold = reported.of(number(primitive)).hold();
-    return hold == null
-        ? new Cause("is left alone", null)
-        : new Cause(hold.reason(), hold.remedy());
+    return hold == null ? new Cause("is left alone") : new Cause(hold.reason(), hold.remedy());
   }
 
   @Override
   public Cause initial(WorkingPrimitive primitive, WorkingNode node, int score) {
     return score > 0
-        ? new Cause("active there and left alone", null)
+        ? new Cause("active there and left alone")
         : new Cause("a failure there", cleanup(primitive, node));
   }
 }

@@ -4,6 +4,7 @@ import io.pacekeeper.api.Score;
 import io.pacekeeper.core.policy.working.Action;
 import io.pacekeeper.core.policy.working.ActionFlag;
 import io.pacekeeper.core.policy.working.Actions;
+import io.pacekeeper.core.policy.working.BlockedStart;
 import io.pacekeeper.core.policy.working.Task;
 import io.pacekeeper.core.policy.working.WorkingClone;
 import io.pacekeeper.core.policy.working.WorkingGroup;
@@ -34,7 +35,7 @@ public final class ActionCreation {
   private void create(WorkingResource resource) {
     if (resource instanceof WorkingPrimitive primitive) {
       PrimitiveActions.create(working, primitive);
-      String blocked = primitive.whyStartIsBlocked();
+      BlockedStart blocked = primitive.whyStartIsBlocked();
       if (blocked != null) {
         primitive.actions().forEach(action -> dropIfActivating(action, blocked));
       }
@@ -45,11 +46,11 @@ public final class ActionCreation {
     }
   }
 
-  private static void dropIfActivating(Action action, String reason) {
+  private static void dropIfActivating(Action action, BlockedStart why) {
     if (action.task().equals(Task.START) || action.task().equals(Task.PROMOTE)) {
       action.set(ActionFlag.OPTIONAL);
       action.clear(ActionFlag.RUNNABLE);
-      action.setReason(reason, false);
+      action.setReason(why.reason(), why.hindrance(), false);
     }
   }
 

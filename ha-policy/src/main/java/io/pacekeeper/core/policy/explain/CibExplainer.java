@@ -1,7 +1,6 @@
 package io.pacekeeper.core.policy.explain;
 
 import io.pacekeeper.api.Explanation;
-import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.core.policy.PolicyEngine;
 import io.pacekeeper.core.policy.explain.PlaceWords.Instances;
 import io.pacekeeper.core.policy.model.PolicyInput;
@@ -82,15 +81,16 @@ public final class CibExplainer {
   private Explanation explain(String name) {
     boolean nowhere = parts.placed().isEmpty();
     String places = String.join(", ", nodes(parts.placed()));
+    Remedy remedy = remedy(nowhere);
     return new Explanation(
         resource.id(),
         nowhere ? null : places,
         name + " " + summary() + ".",
-        cases.all(),
-        remedy(nowhere));
+        cases.all().stream().map(Verdict::toNodeCase).toList(),
+        remedy == null ? null : remedy.words());
   }
 
-  private @Nullable String remedy(boolean nowhere) {
+  private @Nullable Remedy remedy(boolean nowhere) {
     for (WorkingPrimitive lead : parts.leads()) {
       if (!lead.managed()) {
         return phrases.leftAlone(lead).remedy();
@@ -192,9 +192,9 @@ public final class CibExplainer {
 
   private String whyMove(List<WorkingNode> active, WorkingNode target) {
     String left = active.get(0).name();
-    for (NodeCase node : cases.all()) {
+    for (Verdict node : cases.all()) {
       if (node.node().equals(left) && node.score() < 0) {
-        return left + " " + node.verdict();
+        return left + " " + node.outcome().words();
       }
     }
     if (active.size() > 1) {

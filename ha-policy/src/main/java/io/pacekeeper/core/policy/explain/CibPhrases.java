@@ -107,10 +107,10 @@ final class CibPhrases implements Phrases {
   public Cause initial(WorkingPrimitive primitive, WorkingNode node, int score) {
     int active = primitive.runningOn().size();
     if (Math.abs(score) < Score.INFINITY) {
-      return new Cause("score of the node", null);
+      return new Cause("score of the node");
     }
     if (score > 0) {
-      return new Cause("active there and left alone", null);
+      return new Cause("active there and left alone");
     }
     if (primitive.has(ResourceFlag.ORPHAN)) {
       return new Cause("not configured any more", "configure it");

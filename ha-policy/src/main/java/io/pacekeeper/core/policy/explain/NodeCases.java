@@ -1,9 +1,12 @@
 package io.pacekeeper.core.policy.explain;
 
-import io.pacekeeper.api.Explanation.NodeCase;
-import io.pacekeeper.api.Explanation.Promotion;
-import io.pacekeeper.api.Explanation.Term;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.policy.explain.Verdict.Excluded;
+import io.pacekeeper.core.policy.explain.Verdict.Here;
+import io.pacekeeper.core.policy.explain.Verdict.Outcome;
+import io.pacekeeper.core.policy.explain.Verdict.PassedOver;
+import io.pacekeeper.core.policy.explain.Verdict.Promotion;
+import io.pacekeeper.core.policy.explain.Verdict.Term;
 import io.pacekeeper.core.policy.working.Choice;
 import io.pacekeeper.core.policy.working.Colocation;
 import io.pacekeeper.core.policy.working.PlacementStrategy;
@@ -17,8 +20,10 @@ import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,10 +33,6 @@ import org.jspecify.annotations.Nullable;
  * recorded.
  */
 public final class NodeCases {
-  private static final int MAX_REMEDIES = 5;
-  private static final String CHOSEN = "chosen";
-  private static final String LEFT_ALONE = "left alone here";
-
   private final WorkingSet working;
   private final Reasons reasons;
   private final Phrases phrases;
@@ -60,19 +61,15 @@ public final class NodeCases {
   }
 
   /** Returns the explanation of each node, the most relevant first. */
-  public List<NodeCase> all() {
+  public List<Verdict> all() {
     if (parts.leads().isEmpty()) {
       return List.of();
     }
-    Comparator<NodeCase> order =
-        Comparator.<NodeCase, Boolean>comparing(NodeCases::isElsewhere)
-            .thenComparing(Comparator.comparingInt(NodeCase::score).reversed())
-            .thenComparing(NodeCase::node);
+    Comparator<Verdict> order =
+        Comparator.<Verdict, Boolean>comparing(node -> !node.isHere())
+            .thenComparing(Comparator.comparingInt(Verdict::score).reversed())
+            .thenComparing(Verdict::node);
     return working.nodes().stream().map(this::of).sorted(order).toList();
-  }
-
-  private static boolean isElsewhere(NodeCase node) {
-    return !node.verdict().startsWith(CHOSEN) && !node.verdict().startsWith(LEFT_ALONE);
   }
 
   /** Returns what the resource waits for on its node, or null if it does not wait. */
@@ -98,37 +95,32 @@ public final class NodeCases {
   }
 
   /** Returns what has to change before any node can run the resource. */
-  public String remedy() {
+  public Remedy remedy() {
     if (working.nodes().isEmpty() || parts.leads().isEmpty()) {
-      return "start a node";
+      return new Remedy.Text("start a node");
     }
-    List<Set<String>> remedies = new ArrayList<>();
+    List<Set<Remedy>> remedies = new ArrayList<>();
     int offline = 0;
     for (WorkingNode node : working.nodes()) {
-      Set<String> remedy = remedies(parts.forCase(node), node);
+      Set<Remedy> remedy = remedies(parts.forCase(node), node);
       // List the advice to start an offline node before the advice to change a constraint, because
       // the constraint probably exists for a reason.
       boolean onlyOffline = !node.online() && remedy.size() == 1;
       remedies.add(onlyOffline ? offline++ : remedies.size(), remedy);
     }
-    Set<String> everywhere = new LinkedHashSet<>(remedies.get(0));
+    Set<Remedy> everywhere = new LinkedHashSet<>(remedies.get(0));
     remedies.forEach(everywhere::retainAll);
     remedies.forEach(remedy -> remedy.removeAll(everywhere));
     if (working.options().stopAll()) {
-      everywhere.add("set stop-all-resources to false");
+      everywhere.add(new Remedy.Text("set stop-all-resources to false"));
     }
-    String all = String.join(" and ", everywhere);
+    Remedy all = everywhere.isEmpty() ? null : Remedy.joined(" and ", everywhere);
     if (remedies.stream().anyMatch(Set::isEmpty)) {
-      return all.isEmpty() ? "look at what it is tied to" : all;
+      return all == null ? new Remedy.Text("look at what it is tied to") : all;
     }
-    String one = oneOf(remedies.stream().map(remedy -> String.join(" and ", remedy)).toList());
-    return all.isEmpty() ? one : all + ", and " + one;
-  }
-
-  /** Joins remedies of which each is enough. */
-  public static String oneOf(List<String> remedies) {
-    List<String> distinct = remedies.stream().distinct().limit(MAX_REMEDIES).toList();
-    return (distinct.size() > 1 ? "one of: " : "") + String.join("; ", distinct);
+    Remedy one =
+        Remedy.oneOf(remedies.stream().map(remedy -> Remedy.joined(" and ", remedy)).toList());
+    return all == null ? one : Remedy.all(List.of(all, one));
   }
 
   /** Returns why a node cannot run the resource, as a clause that follows the node's name. */
@@ -138,16 +130,18 @@ public final class NodeCases {
       return "cannot run it";
     }
     WorkingPrimitive part = parts.forCase(node);
-    Set<String> causes = exclusions(part, node);
+    List<Cause> causes = exclusions(part, node);
     Colocation unpartnered = reasons.unpartnered(part);
     if (causes.isEmpty() && unpartnered != null) {
-      causes.add(
-          phrases.name(unpartnered.primary())
-              + " is not there"
-              + phrases.reference(unpartnered.id()));
+      causes =
+          List.of(
+              new Cause(
+                  phrases.name(unpartnered.primary())
+                      + " is not there"
+                      + phrases.reference(unpartnered.id())));
     }
     if (!causes.isEmpty()) {
-      return "cannot run it: " + String.join("; ", causes);
+      return new Excluded(causes).words();
     }
     if (score(part, node) >= 0) {
       return "cannot run all that belongs to it";
@@ -160,21 +154,21 @@ public final class NodeCases {
             .collect(Collectors.joining("; ", ": ", ""));
   }
 
-  private NodeCase of(WorkingNode node) {
+  private Verdict of(WorkingNode node) {
     WorkingPrimitive part = parts.forCase(node);
     List<Term> terms = new ArrayList<>();
     Cause obstacle = phrases.obstacle(node);
     for (Reason reason : reasons(part, node)) {
-      add(terms, wording.of(reason, part, node).words(), reason.score());
+      add(terms, wording.of(reason, part, node), reason.score());
     }
     if (obstacle != null) {
-      add(terms, obstacle.words(), -Score.INFINITY);
+      add(terms, obstacle, -Score.INFINITY);
     }
-    return new NodeCase(
+    return new Verdict(
         node.name(),
         terms,
         score(part, node),
-        verdict(part, node),
+        outcome(part, node),
         remedy(part, node),
         promotion(node));
   }
@@ -211,12 +205,14 @@ public final class NodeCases {
   }
 
   /** Adds a term, unless it repeats the last one. */
-  private static void add(List<Term> terms, String source, int score) {
-    Term last = terms.isEmpty() ? null : terms.get(terms.size() - 1);
-    if (last != null && last.source().equals(source) && Math.abs(score) < Score.INFINITY) {
-      terms.set(terms.size() - 1, new Term(source, Score.add(last.score(), score)));
-    } else if (last == null || !last.source().equals(source) || last.score() != score) {
-      terms.add(new Term(source, score));
+  private static void add(List<Term> terms, Cause cause, int score) {
+    Term last = terms.isEmpty() ? null : terms.getLast();
+    if (last == null || !last.cause().words().equals(cause.words())) {
+      terms.add(new Term(cause, score));
+    } else if (Math.abs(score) < Score.INFINITY) {
+      terms.set(terms.size() - 1, new Term(cause, Score.add(last.score(), score)));
+    } else if (last.score() != score) {
+      terms.add(new Term(cause, score));
     }
   }
 
@@ -224,19 +220,20 @@ public final class NodeCases {
     return phrases.obstacle(node) == null ? part.allowed().score(node.index()) : -Score.INFINITY;
   }
 
-  private String verdict(WorkingPrimitive part, WorkingNode node) {
+  private Outcome outcome(WorkingPrimitive part, WorkingNode node) {
     if (part.assigned() == node) {
-      return (part.managed() ? CHOSEN : LEFT_ALONE) + which(node) + waits(part);
+      return new Here((part.managed() ? "chosen" : "left alone here") + which(node) + waits(part));
     }
     if (!part.managed()) {
-      return "not considered: it is left alone";
+      return new PassedOver("not considered: it is left alone");
     }
     if (working.options().stopAll()) {
-      return "not considered: stop-all-resources is on";
+      return new PassedOver("not considered: stop-all-resources is on");
     }
-    if (score(part, node) < 0) {
-      return excluded(part, node);
-    }
+    return score(part, node) < 0 ? excluded(part, node) : new PassedOver(whyPassedOver(part, node));
+  }
+
+  private String whyPassedOver(WorkingPrimitive part, WorkingNode node) {
     Colocation unpartnered = reasons.unpartnered(part);
     if (unpartnered != null) {
       return "nothing that it has to be with is there: "
@@ -281,31 +278,30 @@ public final class NodeCases {
     return cause == null ? "" : ", and waits " + cause.words();
   }
 
-  private String excluded(WorkingPrimitive part, WorkingNode node) {
+  private Outcome excluded(WorkingPrimitive part, WorkingNode node) {
     Cause obstacle = phrases.obstacle(node);
     List<Reason> all = reasons(part, node);
     if (obstacle == null && all.stream().anyMatch(reason -> reason.kind() == Kind.CLONE_MAX)) {
-      return "not needed: all instances have a node";
+      return new PassedOver("not needed: all instances have a node");
     }
-    Set<String> words = exclusions(part, node);
-    return words.isEmpty()
-        ? "cannot run it: the score is below 0"
-        : "cannot run it: " + String.join("; ", words);
+    List<Cause> causes = exclusions(part, node);
+    return new Excluded(causes.isEmpty() ? List.of(new Cause("the score is below 0")) : causes);
   }
 
-  /** Returns all reasons that exclude a node. */
-  private Set<String> exclusions(WorkingPrimitive part, WorkingNode node) {
+  /** Returns all reasons that exclude a node. Of those that read alike, the first counts. */
+  private List<Cause> exclusions(WorkingPrimitive part, WorkingNode node) {
     Cause obstacle = phrases.obstacle(node);
-    Set<String> words = new LinkedHashSet<>();
+    Map<String, Cause> causes = new LinkedHashMap<>();
     if (obstacle != null) {
-      words.add(obstacle.words());
+      causes.put(obstacle.words(), obstacle);
     }
     for (Reason reason : reasons(part, node)) {
       if (reason.score() <= -Score.INFINITY && (obstacle == null || !isTie(reason))) {
-        words.add(wording.of(reason, part, node).words());
+        Cause cause = wording.of(reason, part, node);
+        causes.putIfAbsent(cause.words(), cause);
       }
     }
-    return words;
+    return List.copyOf(causes.values());
   }
 
   /** Returns whether the reason only repeats that another resource cannot run on this node. */
@@ -348,20 +344,18 @@ public final class NodeCases {
         : "is as good as " + best + ", which comes first by name";
   }
 
-  private @Nullable String remedy(WorkingPrimitive part, WorkingNode node) {
+  private List<Remedy> remedy(WorkingPrimitive part, WorkingNode node) {
     if (part.assigned() == node) {
       Cause cause = waits.start(part);
-      return cause == null ? null : cause.remedy();
+      return cause == null || cause.remedy() == null ? List.of() : List.of(cause.remedy());
     }
-    if (!part.managed() || working.options().stopAll()) {
-      return null;
-    }
-    Set<String> remedies = remedies(part, node);
-    return remedies.isEmpty() ? null : String.join(", and ", remedies);
+    return !part.managed() || working.options().stopAll()
+        ? List.of()
+        : List.copyOf(remedies(part, node));
   }
 
-  private Set<String> remedies(WorkingPrimitive part, WorkingNode node) {
-    Set<String> remedies = new LinkedHashSet<>();
+  private Set<Remedy> remedies(WorkingPrimitive part, WorkingNode node) {
+    Set<Remedy> remedies = new LinkedHashSet<>();
     Cause obstacle = phrases.obstacle(node);
     if (obstacle != null && obstacle.remedy() != null) {
       remedies.add(obstacle.remedy());
@@ -370,7 +364,7 @@ public final class NodeCases {
     boolean banned = all.stream().anyMatch(reason -> reason.score() <= -Score.INFINITY);
     int own = part.allowed().score(node.index());
     for (Reason reason : all) {
-      String remedy = wording.of(reason, part, node).remedy();
+      Remedy remedy = wording.of(reason, part, node).remedy();
       boolean counts = banned ? reason.score() <= -Score.INFINITY : own < 0 && reason.score() < 0;
       if (counts && remedy != null && (obstacle == null || !isTie(reason))) {
         remedies.add(remedy);
@@ -382,41 +376,42 @@ public final class NodeCases {
     WorkingNode target = part.assigned();
     Colocation unpartnered = reasons.unpartnered(part);
     if (own < 0) {
-      remedies.add("a location with a score of at least " + -own);
+      remedies.add(new Remedy.Text("a location with a score of at least " + -own));
     } else if (target != null
         && part.top().isUnreadyFor(part, node)
         && !part.top().isUnreadyFor(part, target)) {
-      remedies.add("have that clone run there");
+      remedies.add(new Remedy.Text("have that clone run there"));
     } else if (target != null && part.top() instanceof WorkingClone clone && clone.sharded()) {
       remedies.add(
-          parts.whole() == null
-              ? "move " + phrases.name(part) + " there"
-              : "rebalance, or move a shard there");
+          new Remedy.Text(
+              parts.whole() == null
+                  ? "move " + phrases.name(part) + " there"
+                  : "rebalance, or move a shard there"));
     } else if (target != null) {
-      remedies.add(toBeat(part, target, own));
+      remedies.addAll(toBeat(part, target, own));
     } else if (unpartnered != null) {
-      remedies.add("have " + phrases.name(unpartnered.primary()) + " run there");
+      remedies.add(new Remedy.Text("have " + phrases.name(unpartnered.primary()) + " run there"));
     }
     return remedies;
   }
 
   /** Returns what would make this node win over the chosen one. */
-  private String toBeat(WorkingPrimitive part, WorkingNode target, int own) {
+  private Set<Remedy> toBeat(WorkingPrimitive part, WorkingNode target, int own) {
     int best = part.allowed().score(target.index());
     if (best < Score.INFINITY) {
-      return "a location with a score above " + Math.max(0, best - own);
+      return Set.of(new Remedy.Text("a location with a score above " + Math.max(0, best - own)));
     }
-    Set<String> ties = new LinkedHashSet<>();
+    Set<Remedy> ties = new LinkedHashSet<>();
     for (Reason reason : reasons.of(part, target.index())) {
       if (reason.score() >= Score.INFINITY) {
         Cause cause = wording.of(reason, part, target);
         ties.add(
             reason.kind() == Kind.LOCATION && cause.remedy() != null
                 ? cause.remedy()
-                : "an end of '" + cause.words() + "' on " + target.name());
+                : new Remedy.Text("an end of '" + cause.words() + "' on " + target.name()));
       }
     }
-    return String.join(", and ", ties);
+    return ties;
   }
 
   private @Nullable Promotion promotion(WorkingNode node) {

@@ -38,8 +38,8 @@ public interface Phrases {
   }
 
   /** Returns what forgets the failures of a resource on a node. */
-  default String cleanup(WorkingPrimitive primitive, WorkingNode node) {
-    return "clean up " + name(primitive) + " on " + node.name();
+  default Remedy cleanup(WorkingPrimitive primitive, WorkingNode node) {
+    return new Remedy.Text("clean up " + name(primitive) + " on " + node.name());
   }
 
   /** Returns why a resource is to be stopped. */

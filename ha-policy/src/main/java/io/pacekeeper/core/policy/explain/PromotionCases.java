@@ -1,8 +1,8 @@
 package io.pacekeeper.core.policy.explain;
 
-import io.pacekeeper.api.Explanation.Promotion;
-import io.pacekeeper.api.Explanation.Term;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.policy.explain.Verdict.Promotion;
+import io.pacekeeper.core.policy.explain.Verdict.Term;
 import io.pacekeeper.core.policy.working.Reason;
 import io.pacekeeper.core.policy.working.Reasons;
 import io.pacekeeper.core.policy.working.Role;
@@ -13,10 +13,9 @@ import io.pacekeeper.core.policy.working.WorkingResource;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Explains which instances of a promotable clone are promoted, and why the others are not. */
 record PromotionCases(
@@ -27,7 +26,7 @@ record PromotionCases(
     List<Reason> all = reasons.promotion(instance);
     List<Term> terms = new ArrayList<>();
     for (Reason reason : all) {
-      terms.add(new Term(wording.of(reason, part, node).words(), reason.score()));
+      terms.add(new Term(wording.of(reason, part, node), reason.score()));
     }
     int score = Reasons.sum(all);
     if (part.nextRole() == Role.PROMOTED) {
@@ -36,22 +35,24 @@ record PromotionCases(
           terms,
           score,
           wait == null ? "promoted" : "to be promoted, and waits " + wait.words(),
-          wait == null ? null : wait.remedy());
+          List.of(),
+          wait == null || wait.remedy() == null ? List.of() : List.of(wait.remedy()));
     }
-    String obstacle = obstacle(score, part, node);
-    String verdict = obstacle == null ? "not promoted" : "not promoted: " + obstacle;
-    return new Promotion(terms, score, verdict, remedy(score, part, node), obstacle);
+    return new Promotion(
+        terms, score, "not promoted", obstacles(score, part, node), remedies(score, part, node));
   }
 
-  private @Nullable String obstacle(int score, WorkingPrimitive part, WorkingNode node) {
+  private List<Cause> obstacles(int score, WorkingPrimitive part, WorkingNode node) {
     if (score < 0) {
-      return against(part, node).stream().map(Cause::words).collect(Collectors.joining("; "));
+      return List.copyOf(against(part, node));
     }
     if (whole.promotedCount() >= whole.promotedMax()) {
-      return "promoted-max is %s, and %s comes first"
-          .formatted(whole.promotedMax(), String.join(", ", promotedOn()));
+      return List.of(
+          new Cause(
+              "promoted-max is %s, and %s comes first"
+                  .formatted(whole.promotedMax(), String.join(", ", promotedOn()))));
     }
-    return null;
+    return List.of();
   }
 
   /** Returns what forbids the promotion, or else what lowers its score. */
@@ -78,15 +79,13 @@ record PromotionCases(
     return nodes;
   }
 
-  private @Nullable String remedy(int score, WorkingPrimitive part, WorkingNode node) {
+  private List<Remedy> remedies(int score, WorkingPrimitive part, WorkingNode node) {
     if (score < 0) {
-      Set<String> remedies = new LinkedHashSet<>();
-      for (Cause cause : against(part, node)) {
-        if (cause.remedy() != null) {
-          remedies.add(cause.remedy());
-        }
-      }
-      return remedies.isEmpty() ? null : String.join(", and ", remedies);
+      return against(part, node).stream()
+          .map(Cause::remedy)
+          .filter(Objects::nonNull)
+          .distinct()
+          .toList();
     }
     int lowest = Score.INFINITY;
     for (WorkingPrimitive lead : Parts.of(whole).placed()) {
@@ -94,9 +93,11 @@ record PromotionCases(
         lowest = Math.min(lowest, Parts.instance(lead).sortIndex());
       }
     }
-    return lowest >= Score.INFINITY
-        ? "a promoted-max above " + whole.promotedMax()
-        : "a promotion score higher by more than %s, or a promoted-max above %s"
-            .formatted(lowest - score, whole.promotedMax());
+    return List.of(
+        new Remedy.Text(
+            lowest >= Score.INFINITY
+                ? "a promoted-max above " + whole.promotedMax()
+                : "a promotion score higher by more than %s, or a promoted-max above %s"
+                    .formatted(lowest - score, whole.promotedMax())));
   }
 }

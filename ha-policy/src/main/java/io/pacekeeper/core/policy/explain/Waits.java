@@ -6,6 +6,7 @@ import io.pacekeeper.core.policy.model.ResourceSetDefinition;
 import io.pacekeeper.core.policy.working.Action;
 import io.pacekeeper.core.policy.working.ActionEdge;
 import io.pacekeeper.core.policy.working.Actions;
+import io.pacekeeper.core.policy.working.Hindrance;
 import io.pacekeeper.core.policy.working.OrderingFlags;
 import io.pacekeeper.core.policy.working.Task;
 import io.pacekeeper.core.policy.working.WorkingGroup;
@@ -27,7 +28,6 @@ final class Waits {
           | OrderingFlags.ASYMMETRICAL
           | OrderingFlags.IMPLIES_THEN
           | OrderingFlags.ONE_OR_MORE;
-  private static final String COLOCATION = "colocation with ";
 
   private final WorkingSet working;
   private final Phrases phrases;
@@ -88,31 +88,26 @@ final class Waits {
     if (action == null || action.runnable()) {
       return null;
     }
-    String reason = action.reason();
-    if ("no quorum".equals(reason) || "quorum freeze".equals(reason)) {
+    Hindrance hindrance = action.hindrance();
+    if (hindrance instanceof Hindrance.NoQuorum) {
       return new Cause("for quorum", "start more nodes");
     }
     WorkingResource held = heldUpBy(action, new HashSet<>());
     if (held != null) {
       String name = phrases.name(held);
+      String verb = hindrance instanceof Hindrance.Promotion ? "be promoted" : "start";
       return new Cause(
-          "for " + name + ", which cannot " + verb(reason) + order(held, primitive),
+          "for " + name + ", which cannot " + verb + order(held, primitive),
           "have " + name + " run");
     }
-    if (reason != null && reason.startsWith(COLOCATION)) {
-      WorkingResource primary = working.resourceById(reason.substring(COLOCATION.length()));
-      String name = primary == null ? reason : phrases.name(primary);
+    if (hindrance instanceof Hindrance.Partner partner) {
+      WorkingResource primary = working.resourceById(partner.primaryId());
+      String name = primary == null ? partner.primaryId() : phrases.name(primary);
       return new Cause(
           "for " + name + ", which it has to be with and which cannot start",
           "have " + name + " run");
     }
     return null;
-  }
-
-  private static String verb(@Nullable String reason) {
-    return reason != null && !reason.startsWith(COLOCATION) && reason.endsWith(Task.PROMOTE)
-        ? "be promoted"
-        : "start";
   }
 
   private @Nullable WorkingResource heldUpBy(Action action, Set<Action> seen) {

@@ -40,7 +40,7 @@ final class Wording {
               "add a location for " + node.name());
       case LOCATION -> phrases.location(detail, primitive, node);
       case HEALTH -> new Cause(health(node), "heal " + node.name());
-      case STICKINESS -> new Cause("stickiness", null);
+      case STICKINESS -> new Cause("stickiness");
       case FAILCOUNT -> failures(detail, primitive, node);
       case LOCK -> new Cause("locked to " + detail + ", which is down", "start " + detail);
       case DISCOVERY ->
@@ -52,7 +52,7 @@ final class Wording {
       case WANTED_BY -> wantedBy(reason, primitive);
       case STOPPED -> phrases.stopped(primitive);
       case CAPACITY -> new Cause("not enough capacity: " + detail, "make room on " + node.name());
-      case CLONE -> new Cause("the clone as a whole cannot be there", null);
+      case CLONE -> new Cause("the clone as a whole cannot be there");
       case CLONE_MAX -> new Cause("clone-max " + detail, "raise clone-max above " + detail);
       case CLONE_NODE_MAX ->
           new Cause("clone-node-max " + detail, "raise clone-node-max above " + detail);
@@ -61,21 +61,21 @@ final class Wording {
       case PROMOTION_SCORE ->
           reason.score() < 0
               ? new Cause("negative promotion score", "have the agent raise its promotion score")
-              : new Cause("promotion score", null);
+              : new Cause("promotion score");
       case NO_PROMOTION_SCORE ->
           new Cause("no promotion score", "have the agent set a promotion score there");
       case ROLE -> role(primitive, detail);
-      case INSTANCE -> new Cause("worth of " + other(reason), null);
+      case INSTANCE -> new Cause("worth of " + other(reason));
     };
   }
 
   private static Cause role(WorkingPrimitive primitive, String role) {
     if (role.equals(Role.PROMOTED.text())) {
-      return new Cause("to be promoted whatever its score", null);
+      return new Cause("to be promoted whatever its score");
     }
     return primitive.targetRole() == Role.UNPROMOTED
         ? new Cause("target-role is Unpromoted", "set target-role to Started")
-        : new Cause("to be " + role.toLowerCase(Locale.ROOT), null);
+        : new Cause("to be " + role.toLowerCase(Locale.ROOT));
   }
 
   private Cause failures(String count, WorkingPrimitive primitive, WorkingNode node) {
@@ -113,7 +113,7 @@ final class Wording {
       return new Cause("apart from " + what + reference, "move " + what + " away" + otherwise);
     }
     if (reason.score() > -Score.INFINITY) {
-      return new Cause("with " + what + reference, null);
+      return new Cause("with " + what + reference);
     }
     if (primary instanceof WorkingGroup && !places.isEmpty()) {
       for (WorkingResource member : primary.children()) {

@@ -6,6 +6,7 @@ import io.pacekeeper.core.policy.working.Action;
 import io.pacekeeper.core.policy.working.ActionFlag;
 import io.pacekeeper.core.policy.working.ChildActionIndex;
 import io.pacekeeper.core.policy.working.Colocation;
+import io.pacekeeper.core.policy.working.Hindrance;
 import io.pacekeeper.core.policy.working.Role;
 import io.pacekeeper.core.policy.working.Task;
 import io.pacekeeper.core.policy.working.WorkingResource;
@@ -86,7 +87,8 @@ final class ColocationBlocks {
       Action action = actions.get(i);
       if (action.runnable() && action.task().equals(task)) {
         action.clear(ActionFlag.RUNNABLE);
-        action.setReason("colocation with " + because.id(), false);
+        action.setReason(
+            "colocation with " + because.id(), new Hindrance.Partner(because.id()), false);
         add(action);
         propagation.update(action);
       }

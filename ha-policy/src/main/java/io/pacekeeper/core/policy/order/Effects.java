@@ -2,6 +2,7 @@ package io.pacekeeper.core.policy.order;
 
 import io.pacekeeper.core.policy.working.Action;
 import io.pacekeeper.core.policy.working.ActionFlag;
+import io.pacekeeper.core.policy.working.Hindrance;
 import io.pacekeeper.core.policy.working.OrderingFlags;
 import io.pacekeeper.core.policy.working.ResourceFlag;
 import io.pacekeeper.core.policy.working.Role;
@@ -164,7 +165,8 @@ final class Effects {
           other == null
               ? change + ' ' + because.task()
               : change + ' ' + other.id() + ' ' + because.task();
-      action.setReason(reason, false);
+      action.setReason(
+          reason, because.task().equals(Task.PROMOTE) ? new Hindrance.Promotion() : null, false);
     }
   }
 }

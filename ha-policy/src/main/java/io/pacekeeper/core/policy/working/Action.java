@@ -31,6 +31,7 @@ public final class Action {
   private @Nullable Integer expectedResult;
   private @Nullable Notice notice;
   private @Nullable String reason;
+  private @Nullable Hindrance hindrance;
   private int flags;
   private int priority;
   private int runnableBefore;
@@ -218,10 +219,20 @@ public final class Action {
     return reason;
   }
 
+  public @Nullable Hindrance hindrance() {
+    return hindrance;
+  }
+
   /** Says why; an earlier reason stands unless it is to be overwritten. */
   public void setReason(@Nullable String text, boolean overwrite) {
+    setReason(text, null, overwrite);
+  }
+
+  /** Says why, in words and as a value. */
+  public void setReason(@Nullable String text, @Nullable Hindrance value, boolean overwrite) {
     if (reason == null || overwrite) {
       reason = text;
+      hindrance = value;
     }
   }
 

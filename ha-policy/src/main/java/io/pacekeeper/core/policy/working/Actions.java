@@ -216,13 +216,13 @@ public final class Actions {
     switch (effectivePolicy(resource)) {
       case STOP -> {
         action.clear(ActionFlag.RUNNABLE);
-        action.setReason("no quorum", true);
+        action.setReason("no quorum", new Hindrance.NoQuorum(), true);
       }
       case FREEZE -> {
         boolean fullyActive = !resource.runningOn().isEmpty();
         if (!fullyActive || resource.nextRole().compareTo(resource.role()) > 0) {
           action.clear(ActionFlag.RUNNABLE);
-          action.setReason("quorum freeze", true);
+          action.setReason("quorum freeze", new Hindrance.NoQuorum(), true);
         }
       }
       default -> action.set(ActionFlag.RUNNABLE);

@@ -86,6 +86,7 @@ class ProhibitionsAgreeWithTheSchedulerTest {
             KindsInForce.of(ConfigDocument.EMPTY),
             List.of(),
             cib.lastPrimaries(),
+            cib.replicaScores(),
             cib.shards(),
             List.of(),
             cib.graph(),

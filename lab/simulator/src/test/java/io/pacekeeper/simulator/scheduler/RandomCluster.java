@@ -214,7 +214,8 @@ public final class RandomCluster {
         restless,
         ShardPlacement.NONE,
         ConstraintGraph.of(effective.definitions()),
-        List.of());
+        List.of(),
+        /* replicaScores= */ List.of());
   }
 
   /** Returns the cluster as it is now. */
