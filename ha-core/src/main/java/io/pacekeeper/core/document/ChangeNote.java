@@ -1,5 +1,6 @@
 package io.pacekeeper.core.document;
 
+import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.api.internal.UserText;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,6 +37,19 @@ public record ChangeNote(
   /** Returns a copy with this description. */
   public ChangeNote of(String described) {
     return new ChangeNote(by, via, at, node, UserText.line(described));
+  }
+
+  /**
+   * Returns what was done, without the outcome that the last note of a move adds. So both notes of
+   * a move have the same deed.
+   */
+  public @Nullable String deed() {
+    for (String outcome : List.of(StoredText.DONE, StoredText.TAKEN_BACK)) {
+      if (what != null && what.endsWith(outcome)) {
+        return what.substring(0, what.length() - outcome.length());
+      }
+    }
+    return what;
   }
 
   /** Returns these notes with one more, and without the oldest where there are too many. */

@@ -1,6 +1,7 @@
 package io.pacekeeper.core.document;
 
 import com.google.common.collect.Iterables;
+import io.pacekeeper.core.policy.explain.Remedy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -269,8 +270,11 @@ public record CrashedStart(
    * start. The advice also points to the dead JVM's log, because {@code pk history} may lack the
    * cause if no watcher process (companion) has reported the death.
    */
-  public static String advice(String name) {
-    return "remove the cause, which pk history or the log of the lost JVM shows, then run pk resource cleanup "
-        + name;
+  public static Remedy advice(String name) {
+    return Remedy.joined(
+        ", then ",
+        List.of(
+            new Remedy.Text("remove the cause, which pk history or the log of the lost JVM shows"),
+            new Remedy.Command("pk resource cleanup " + name)));
   }
 }

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *     nodes write these records, and an operator's cleanup resets them
  * @param lastPrimaries the last primaries of the services that set promotion scores. The DC writes
  *     these records
+ * @param replicaScores what the DC remembers of the replicas of those services
+ * @param actions what people did, on its way into the history
  */
 public record DirectivesDocument(
     List<Claim> maintenance,
@@ -30,7 +32,9 @@ public record DirectivesDocument(
     List<ResourceLocation> locations,
     List<ChangeNote> changes,
     List<CrashedStart> crashes,
-    List<LastPrimary> lastPrimaries)
+    List<LastPrimary> lastPrimaries,
+    List<ReplicaScores> replicaScores,
+    ActionLog.Inbox actions)
     implements Document {
   /** Nothing wanted. */
   public static final DirectivesDocument EMPTY =
@@ -45,6 +49,7 @@ public record DirectivesDocument(
     changes = ChangeNote.newest(changes);
     crashes = List.copyOf(crashes);
     lastPrimaries = List.copyOf(lastPrimaries);
+    replicaScores = List.copyOf(replicaScores);
   }
 
   public DirectivesDocument(
@@ -53,7 +58,16 @@ public record DirectivesDocument(
       SortedMap<String, List<Claim>> stopped,
       List<ResourceLocation> locations,
       List<ChangeNote> changes) {
-    this(maintenance, resourceMaintenance, stopped, locations, changes, List.of(), List.of());
+    this(
+        maintenance,
+        resourceMaintenance,
+        stopped,
+        locations,
+        changes,
+        List.of(),
+        List.of(),
+        List.of(),
+        ActionLog.Inbox.EMPTY);
   }
 
   private static SortedMap<String, List<Claim>> copy(SortedMap<String, List<Claim>> claims) {
@@ -96,7 +110,9 @@ public record DirectivesDocument(
         locations.stream().filter(location -> location.holds(now)).toList(),
         changes,
         crashes,
-        lastPrimaries);
+        lastPrimaries,
+        replicaScores,
+        actions);
   }
 
   private static SortedMap<String, List<Claim>> holding(
@@ -120,7 +136,9 @@ public record DirectivesDocument(
         locations,
         ChangeNote.with(changes, note),
         crashes,
-        lastPrimaries);
+        lastPrimaries,
+        replicaScores,
+        actions);
   }
 
   /** Returns the same with other claims on the maintenance of a resource. */
@@ -135,7 +153,9 @@ public record DirectivesDocument(
         locations,
         ChangeNote.with(changes, note),
         crashes,
-        lastPrimaries);
+        lastPrimaries,
+        replicaScores,
+        actions);
   }
 
   /** Returns the same with other claims that a resource be stopped. */
@@ -149,13 +169,23 @@ public record DirectivesDocument(
         locations,
         ChangeNote.with(changes, note),
         crashes,
-        lastPrimaries);
+        lastPrimaries,
+        replicaScores,
+        actions);
   }
 
   /** Returns a copy with {@code stopped} replaced. Adds no entry to {@code changes}. */
   public DirectivesDocument withStopped(SortedMap<String, List<Claim>> others) {
     return new DirectivesDocument(
-        maintenance, resourceMaintenance, others, locations, changes, crashes, lastPrimaries);
+        maintenance,
+        resourceMaintenance,
+        others,
+        locations,
+        changes,
+        crashes,
+        lastPrimaries,
+        replicaScores,
+        actions);
   }
 
   /** Returns the same with the note of a command that leaves no other trace, for the history. */
@@ -172,7 +202,9 @@ public record DirectivesDocument(
         others,
         ChangeNote.with(changes, note),
         crashes,
-        lastPrimaries);
+        lastPrimaries,
+        replicaScores,
+        actions);
   }
 
   /** Returns the same without what is wanted for a resource; equal to this if nothing is. */
@@ -195,17 +227,48 @@ public record DirectivesDocument(
             others,
             ChangeNote.with(changes, note),
             crashes,
-            lastPrimaries)
+            lastPrimaries,
+            replicaScores,
+            actions)
         : this;
   }
 
   public DirectivesDocument withCrashes(List<CrashedStart> others) {
     return new DirectivesDocument(
-        maintenance, resourceMaintenance, stopped, locations, changes, others, lastPrimaries);
+        maintenance,
+        resourceMaintenance,
+        stopped,
+        locations,
+        changes,
+        others,
+        lastPrimaries,
+        replicaScores,
+        actions);
   }
 
-  public DirectivesDocument withLastPrimaries(List<LastPrimary> others) {
+  public DirectivesDocument withPrimaries(List<LastPrimary> last, List<ReplicaScores> scores) {
     return new DirectivesDocument(
-        maintenance, resourceMaintenance, stopped, locations, changes, crashes, others);
+        maintenance,
+        resourceMaintenance,
+        stopped,
+        locations,
+        changes,
+        crashes,
+        last,
+        scores,
+        actions);
+  }
+
+  public DirectivesDocument withActions(ActionLog.Inbox others) {
+    return new DirectivesDocument(
+        maintenance,
+        resourceMaintenance,
+        stopped,
+        locations,
+        changes,
+        crashes,
+        lastPrimaries,
+        replicaScores,
+        others);
   }
 }

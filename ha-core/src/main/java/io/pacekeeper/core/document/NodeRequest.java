@@ -1,5 +1,6 @@
 package io.pacekeeper.core.document;
 
+import com.google.common.primitives.Longs;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,23 @@ public record NodeRequest(
 
   /** The argument of a cleanup that names the group of its resource, and not the resource. */
   public static final String OF_GROUP = "group";
+
+  private static final String AT_MOST = "at most ";
+
+  /**
+   * Returns the argument of a cleanup that the node refuses if it would drop more open due times.
+   * Nodes of version 0.11 ignore it.
+   */
+  public static String droppingAtMost(long dueTimes) {
+    return AT_MOST + dueTimes;
+  }
+
+  /** Returns how many open due times a cleanup may drop. */
+  public long mayDrop() {
+    Long limit =
+        argument.startsWith(AT_MOST) ? Longs.tryParse(argument.substring(AT_MOST.length())) : null;
+    return limit == null ? Long.MAX_VALUE : limit;
+  }
 
   /** The kinds of requests. */
   public enum Kind {

@@ -29,6 +29,11 @@ public record Participation(boolean enabled, @Nullable Wish wish) {
     return (wish != null && wish.process().equals(process)) ? wish.started() : enabled;
   }
 
+  /** Returns whether an administrator has told this very JVM not to take part. */
+  public boolean hasStopped(String process) {
+    return wish != null && wish.process().equals(process) && !wish.started();
+  }
+
   /** Returns a copy with another setting for JVMs that start from now on. */
   public Participation withEnabled(boolean wanted) {
     return new Participation(wanted, wish);

@@ -104,9 +104,9 @@ public record StoreRollback(
   }
 
   /**
-   * Returns the mark for a store that has lost the whole cluster. The election need not wait,
-   * because the node has already waited for the deleted leases to expire before it joined. Jobs do
-   * wait, because a run from before the loss may still be in its grace period.
+   * Returns the mark for a wipe that only an election notices. The election need not wait, because
+   * the node has already waited for any deleted leases to expire before it joined. Jobs do wait,
+   * because a run from before the loss may still be in its grace period.
    */
   public static StoreRollback ofWipe(long knownTerm, Instant now) {
     long term = Math.min(termAbove(knownTerm, now), TermDocument.MAX_TERM - 1);

@@ -18,6 +18,8 @@ public record TermDocument(
   /** The largest term, so that a fencing token holds it. */
   public static final long MAX_TERM = Integer.MAX_VALUE;
 
+  private static final String NOBODY = "none";
+
   public TermDocument {
     requireTerm(term);
   }
@@ -25,6 +27,16 @@ public record TermDocument(
   /** Creates the term of a store that never went back. */
   public TermDocument(long term, String node, String incarnation) {
     this(term, node, incarnation, null);
+  }
+
+  /** Returns the term that records a loss. It names no incarnation, so it deposes the DC. */
+  public static TermDocument ofNobody(String node, StoreRollback rollback) {
+    return new TermDocument(rollback.term(), node, NOBODY, rollback);
+  }
+
+  /** Returns whether a loss was recorded, and no DC has been elected since. */
+  public boolean isOfNobody() {
+    return incarnation.equals(NOBODY);
   }
 
   /** Returns the term that replaces this one in a store that went back. */

@@ -28,6 +28,11 @@ final class Departures {
   /** Returns the next history with the logs of the nodes that have gone. */
   static HistoryDocument addTo(
       HistoryDocument history, HistoryDocument before, List<Note> notes, Documents documents) {
+    Set<String> gone = gone(history, notes, documents);
+    // A history that has only actions has no entry that would give the time.
+    if (history.entries().isEmpty() || (gone.isEmpty() && history.departed().isEmpty())) {
+      return history;
+    }
     Instant now = Iterables.getLast(history.entries()).at();
     Map<String, Instant> named = history.lastSeen();
     // The clock of the DC that has named a node may be ahead.
@@ -35,7 +40,7 @@ final class Departures {
         node -> Ordering.<Instant>natural().max(now, named.getOrDefault(node, now));
     Set<String> outdated = before.withoutLastLog();
     List<DepartedNode> all = new ArrayList<>(history.departed());
-    for (String node : gone(history, notes, documents)) {
+    for (String node : gone) {
       Instant at = latest.apply(node);
       ActivationLog log = OpenActivations.close(documents, node, true, at);
       int last = Iterables.indexOf(Lists.reverse(all), one -> one.node().equals(node));
@@ -62,7 +67,7 @@ final class Departures {
       size -= size(oldest);
       all.set(i, unknown(oldest.node(), oldest.log().begun(), oldest.at()));
     }
-    return new HistoryDocument(history.entries(), all);
+    return new HistoryDocument(history.entries(), all, history.actions());
   }
 
   /**

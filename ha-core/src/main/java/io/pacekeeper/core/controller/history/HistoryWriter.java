@@ -9,8 +9,10 @@ import io.pacekeeper.core.controller.history.TransitionNotes.Attempt;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.controller.state.NodeIdentity;
 import io.pacekeeper.core.controller.state.Outbox;
+import io.pacekeeper.core.document.ActionLog;
 import io.pacekeeper.core.document.Backoff;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.HistoryDocument;
@@ -23,6 +25,7 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.Transition;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -99,7 +102,7 @@ public final class HistoryWriter {
     this.out = out;
     this.repeats = new RepeatedStarts(out::publish);
     this.reported = new ReportComparison(repeats);
-    this.reasons = new MoveReasons(documents);
+    this.reasons = new MoveReasons(documents, reported);
     String text = new ClusterEvent.DcElected(term.node(), term.term()).describe();
     add(List.of(new Note(documents.wall(), Kind.ELECTION, term.node(), null, 0, text)));
   }
@@ -118,6 +121,11 @@ public final class HistoryWriter {
     }
     add(reported.look(documents.all(DocumentKey.Kind.REPORT), documents.wall()));
     tellOfSuccesses();
+  }
+
+  /** Takes in the scheduler's decision on what {@link #look} has last seen. */
+  public void decided(Transition transition) {
+    reasons.decided(transition);
   }
 
   /** Tells of the attempts that have become moves, and forgets those that later starts overtook. */
@@ -231,7 +239,12 @@ public final class HistoryWriter {
   public List<ClusterEvent> propose(
       List<ClusterEvent> events, OrderNumber number, SortedMap<String, OrdersDocument> orders) {
     List<Note> notes = new ArrayList<>();
-    events.forEach(event -> notes.addAll(notes(event)));
+    for (ClusterEvent event : events) {
+      notes.addAll(notes(event));
+      if (event instanceof ClusterEvent.NodeFenced fenced) {
+        reasons.fenced(fenced.node());
+      }
+    }
     TransitionNotes transition = describe(number, orders, this::home);
     List<ClusterEvent> told = transition.moves();
     if (onlyRepeats(number, orders)) {
@@ -284,16 +297,15 @@ public final class HistoryWriter {
     }
     List<Note> notes = new ArrayList<>(waiting);
     notes.addAll(then);
-    if (notes.isEmpty()) {
+    if (notes.isEmpty() && !lacksActions()) {
       return new Addition(null, notes, 0);
     }
-    if (dropped > 0) {
+    if (dropped > 0 && !notes.isEmpty()) {
       // Last, because the history's limit would cut off an entry before all waiting entries.
       notes.add(missingBefore(notes.get(0).at()));
     }
     Stored stored = documents.get(DocumentKey.HISTORY);
-    HistoryDocument read = stored == null ? null : stored.as(HistoryDocument.class);
-    HistoryDocument before = read == null ? HistoryDocument.EMPTY : read;
+    HistoryDocument before = history();
     List<Entry> entries = new ArrayList<>(notes.size());
     for (Note note : notes) {
       entries.add(
@@ -310,9 +322,23 @@ public final class HistoryWriter {
               .about(note.instances()));
     }
     HistoryDocument next =
-        Departures.addTo(before.with(entries, limit()), before, notes, documents);
+        Departures.addTo(before.with(entries, limit()), before, notes, documents).with(inbox());
     return new Addition(
         Transaction.write(DocumentKey.HISTORY, stored, next), notes, dropped + waiting.size());
+  }
+
+  private HistoryDocument history() {
+    HistoryDocument read = documents.get(DocumentKey.HISTORY, HistoryDocument.class);
+    return read == null ? HistoryDocument.EMPTY : read;
+  }
+
+  private ActionLog.Inbox inbox() {
+    DirectivesDocument read = documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class);
+    return read == null ? ActionLog.Inbox.EMPTY : read.actions();
+  }
+
+  private boolean lacksActions() {
+    return history().actions().lacks(inbox());
   }
 
   private Note missingBefore(Instant oldestKept) {
@@ -358,12 +384,15 @@ public final class HistoryWriter {
 
   /** Returns when the history is to be written alone. */
   public long wakeAtNanos(Moment now) {
-    if (waiting.isEmpty()) {
+    if (waiting.isEmpty() && !lacksActions()) {
       waitingSince = null;
       return Long.MAX_VALUE;
     }
     Long since = waitingSince == null ? Long.valueOf(now.nanos()) : waitingSince;
     waitingSince = since;
+    if (failures == 0 && inbox().isCrowded(history().actions())) {
+      return since;
+    }
     return since + (unclean ? TIMEOUT.max() : TIMEOUT.after(failures)).toNanos();
   }
 }

@@ -16,7 +16,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,13 +25,28 @@ import org.jspecify.annotations.Nullable;
  * where each resource was last active.
  */
 final class ReportComparison {
-  private final Map<String, ReportDocument> seen = new HashMap<>();
+  private final Map<String, Incarnation> seen = new HashMap<>();
   private final Map<String, Home> homes = new HashMap<>();
+  private final OpenFailures open = new OpenFailures();
   private final RepeatedStarts repeats;
   private boolean begun;
 
+  /** One incarnation of a node. Its last report is kept for as long as a home refers to it. */
+  static final class Incarnation {
+    private ReportDocument report;
+
+    private Incarnation(ReportDocument report) {
+      this.report = report;
+    }
+  }
+
   /** The node where a resource was active, and the token of its start. */
-  private record Home(String node, long token) {}
+  record Home(String node, long token, Incarnation incarnation) {
+    /** Returns the last report of the incarnation that ran the resource. */
+    ReportDocument lastReport() {
+      return incarnation.report;
+    }
+  }
 
   ReportComparison(RepeatedStarts repeats) {
     this.repeats = repeats;
@@ -45,14 +59,22 @@ final class ReportComparison {
     for (Stored stored : reports) {
       ReportDocument report = stored.as(ReportDocument.class);
       String node = stored.key().node();
-      ReportDocument before = report == null ? null : seen.put(node, report);
+      ReportDocument before = lastReport(node);
       if (report != null && !report.equals(before)) {
-        compare(node, before, report, at, failures);
+        Incarnation incarnation = seen.get(node);
+        if (incarnation == null || !incarnation.report.incarnation().equals(report.incarnation())) {
+          incarnation = new Incarnation(report);
+          seen.put(node, incarnation);
+        }
+        incarnation.report = report;
+        compare(node, before, incarnation, at, failures);
+        open.update(node, report);
       }
     }
     if (seen.size() > reports.size()) {
       seen.keySet()
           .retainAll(reports.stream().map(one -> one.key().node()).collect(Collectors.toSet()));
+      open.retain(seen.keySet());
     }
     if (!begun) {
       findLaterActivations();
@@ -67,17 +89,19 @@ final class ReportComparison {
   private void findLaterActivations() {
     Map<String, Instant> latest = new HashMap<>();
     homes.forEach((resource, home) -> {
-      ActivationLog log = Objects.requireNonNull(seen.get(home.node())).log();
+      ActivationLog log = home.lastReport().log();
       if (log != null && log.stamp() != null) {
         latest.put(resource, log.stamp().at());
       }
     });
-    seen.forEach((node, report) -> {
+    seen.forEach((node, incarnation) -> {
+      ReportDocument report = incarnation.report;
       for (LoggedActivation activation :
           report.log() == null ? List.<LoggedActivation>of() : report.log().activations()) {
         if (activation.from().isAfter(latest.getOrDefault(activation.resource(), Instant.MAX))) {
           latest.put(activation.resource(), activation.from());
-          homes.put(activation.resource(), new Home(node, lastToken(activation.resource())));
+          homes.put(
+              activation.resource(), new Home(node, lastToken(activation.resource()), incarnation));
         }
       }
     });
@@ -86,9 +110,10 @@ final class ReportComparison {
   private void compare(
       String node,
       @Nullable ReportDocument before,
-      ReportDocument report,
+      Incarnation incarnation,
       Instant at,
       List<Note> failures) {
+    ReportDocument report = incarnation.report;
     boolean same = before != null && before.incarnation().equals(report.incarnation());
     report
         .resources()
@@ -96,16 +121,17 @@ final class ReportComparison {
           if (state.phase() == ResourceState.Phase.STARTED) {
             homes.merge(
                 resource,
-                new Home(node, state.token()),
+                new Home(node, state.token(), incarnation),
                 (known, one) -> known.token() > one.token() ? known : one);
             repeats.started(resource, node, state.token(), at, failures);
           }
           ResourceState then = before == null || !same ? null : before.resources().get(resource);
           Failure failure = state.failure();
-          if (failure != null
-              && !isKnown(failure, then)
-              && !repeats.failed(resource, node, state, failure, at, failures)) {
-            failures.add(failed(node, resource, failure, state.failcount(), at));
+          if (failure != null && !isKnown(failure, then)) {
+            open.add(resource, node, failure, state.token());
+            if (!repeats.failed(resource, node, state, failure, at, failures)) {
+              failures.add(failed(node, resource, failure, state.failcount(), at));
+            }
           }
         });
   }
@@ -137,6 +163,21 @@ final class ReportComparison {
   @Nullable String home(String resource) {
     Home home = homes.get(resource);
     return home == null ? null : home.node();
+  }
+
+  /** Returns the same with the details of that activation. */
+  @Nullable Home homeOf(String resource) {
+    return homes.get(resource);
+  }
+
+  /** Returns the last report of a node, or null if it has none. */
+  @Nullable ReportDocument lastReport(String node) {
+    Incarnation incarnation = seen.get(node);
+    return incarnation == null ? null : incarnation.report;
+  }
+
+  OpenFailures failures() {
+    return open;
   }
 
   /** Returns the token with which a resource last ran, or 0 if it is not known to have run. */

@@ -3,6 +3,7 @@ package io.pacekeeper.core.controller.history;
 import io.pacekeeper.api.ClusterEvent;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
+import io.pacekeeper.core.document.MoveEntry;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.OrdersDocument;
@@ -58,7 +59,7 @@ public final class TransitionNotes {
     }
   }
 
-  record Move(String from, String to, MoveReasons.Reason reason) {}
+  record Move(String from, String to, MoveReason reason) {}
 
   /** The start of a failed resource on another node, which is a move if it succeeds. */
   record Attempt(OrderNumber number, String resource, Move move) {}
@@ -87,8 +88,7 @@ public final class TransitionNotes {
         for (OrderedAction action : node.getValue().actions()) {
           if (action.token() == number.token()
               && InstanceName.isNumbered(action.resource()) == shards) {
-            String home = homes.apply(action.resource());
-            ordered.add(node.getKey(), action, home, reasons.of(node.getKey(), action, home));
+            ordered.add(node.getKey(), action, homes.apply(action.resource()), reasons);
           }
         }
       }
@@ -137,21 +137,28 @@ public final class TransitionNotes {
     return new ClusterEvent.TransitionOrdered(number.toString(), actions, what + remark);
   }
 
-  private void add(
-      String node, OrderedAction action, @Nullable String home, MoveReasons.Reason reason) {
+  private void add(String node, OrderedAction action, @Nullable String home, MoveReasons reasons) {
+    String words = action.reason();
+    if (action.operation() == Operation.STOP) {
+      words = reasons.ofStop(node, action).words();
+    } else if (action.operation() == Operation.START && home != null) {
+      MoveReason reason = reasons.ofStart(node, action, home);
+      if (!home.equals(node)) {
+        words = reason.words();
+        addStart(action.resource(), new Move(home, node, reason));
+      }
+    }
     actions++;
     deeds
-        .computeIfAbsent(
-            new Deed(action.operation(), node, action.reason()), deed -> new ArrayList<>())
+        .computeIfAbsent(new Deed(action.operation(), node, words), deed -> new ArrayList<>())
         .add(action.resource());
-    if (action.operation() != Operation.START || home == null || home.equals(node)) {
-      return;
-    }
-    Move move = new Move(home, node, reason);
-    if (reason.cause() == ClusterEvent.MoveCause.FAILURE) {
-      attempts.add(new Attempt(number, action.resource(), move));
+  }
+
+  private void addStart(String resource, Move move) {
+    if (move.reason().cause() == ClusterEvent.MoveCause.FAILURE) {
+      attempts.add(new Attempt(number, resource, move));
     } else {
-      addMove(action.resource(), move);
+      addMove(resource, move);
     }
   }
 
@@ -159,8 +166,8 @@ public final class TransitionNotes {
     moved.computeIfAbsent(move, same -> new ArrayList<>()).add(resource);
     if (moves.size() < MAX_MOVES) {
       String text =
-          "%s moves from %s to %s in transition %s: %s"
-              .formatted(resource, move.from(), move.to(), number, move.reason().text());
+          new MoveEntry(resource, move.from(), move.to(), number.toString(), move.reason().words())
+              .format();
       moves.add(new Note(at, Kind.MOVE, move.to(), resource, number.token(), text));
     } else {
       untold.add(resource);
@@ -177,7 +184,7 @@ public final class TransitionNotes {
     moved.forEach((move, resources) ->
         events.add(
             new ClusterEvent.ResourcesMoved(
-                resources, move.from(), move.to(), move.reason().cause(), move.reason().text())));
+                resources, move.from(), move.to(), move.reason().cause(), move.reason().words())));
     return events;
   }
 

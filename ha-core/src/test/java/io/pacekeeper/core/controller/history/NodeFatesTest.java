@@ -3,23 +3,23 @@ package io.pacekeeper.core.controller.history;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.pacekeeper.api.Operation;
-import io.pacekeeper.core.Fixtures;
 import io.pacekeeper.core.cib.CibAssembly.NodeFacts;
 import io.pacekeeper.core.cib.NodeState.Membership;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.LeaseDocument;
-import io.pacekeeper.core.document.OrderedAction;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.node.Documents;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Why a resource has moved from a node that the DC still takes for online. */
-class MoveReasonsTest {
+/** What has become of a node that the DC still takes for online. */
+class NodeFatesTest {
   private record OneLease(LeaseDocument.State state) implements Documents {
     @Override
     public Stored get(DocumentKey key) {
@@ -33,19 +33,31 @@ class MoveReasonsTest {
     }
   }
 
+  private static NodeFates fates(LeaseDocument.State lease, boolean leaving) {
+    return new NodeFates(
+        new OneLease(lease),
+        Map.of("n1", new NodeFacts(Membership.ONLINE, null, null, leaving, new TreeMap<>())));
+  }
+
   @ParameterizedTest
   @CsvSource({
     "HELD, true, n1 is leaving",
     "RELEASED, false, n1 has left",
-    "HELD, false, it has stopped on n1"
+    "REVOKED, false, n1 was lost",
+    "DEAD, true, n1 was lost",
+    "HELD, false,"
   })
-  void aStopThatThisDcHasNotOrderedHasAReason(
-      LeaseDocument.State lease, boolean leaving, String text) {
-    MoveReasons reasons = new MoveReasons(new OneLease(lease));
-    reasons.look(
-        Map.of("n1", new NodeFacts(Membership.ONLINE, null, null, leaving, new TreeMap<>())));
-    var start = Fixtures.orderedAction(1, Operation.START, "a", List.of(), OrderedAction.INACTIVE);
+  void theLeaseDecides(LeaseDocument.State lease, boolean leaving, @Nullable String words) {
+    assertThat(fates(lease, leaving).of("n1", "i1", null).map(Fact::words))
+        .isEqualTo(Optional.ofNullable(words));
+  }
 
-    assertThat(reasons.of("n2", start, "n1").text()).isEqualTo(text);
+  @Test
+  void aRevocationCountsBeforeItIsStored() {
+    NodeFates fates = fates(LeaseDocument.State.HELD, false);
+
+    fates.fenced("n1");
+
+    assertThat(fates.of("n1", "i1", null).map(Fact::words)).contains("n1 was lost");
   }
 }
