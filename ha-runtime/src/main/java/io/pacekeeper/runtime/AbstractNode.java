@@ -12,6 +12,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.ResourceListener;
 import io.pacekeeper.api.ShardOwner;
+import io.pacekeeper.api.internal.AgentSecrets;
 import io.pacekeeper.api.internal.ToolApi;
 import io.pacekeeper.core.controller.LeaseOptions;
 import io.pacekeeper.core.status.ClusterView;
@@ -136,6 +137,7 @@ public abstract class AbstractNode<M extends AbstractMembership> implements HaNo
   }
 
   final void add(Resource resource, List<Resource> itsJobs) {
+    AgentSecrets.requireNone(resource.definition().agent());
     List<Resource> added = Stream.concat(Stream.of(resource), itsJobs.stream()).toList();
     change(() -> {
       requireOpen();

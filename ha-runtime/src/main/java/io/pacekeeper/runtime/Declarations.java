@@ -5,6 +5,7 @@ import io.pacekeeper.api.fencing.FencingDefinition;
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
+import io.pacekeeper.api.internal.AgentSecrets;
 import io.pacekeeper.runtime.annotation.AnnotatedResource;
 import io.pacekeeper.runtime.fencing.DeviceCheck;
 import io.pacekeeper.runtime.fencing.FencingSettings;
@@ -35,6 +36,7 @@ final class Declarations {
   }
 
   private void add(Resource added, String origin) {
+    AgentSecrets.requireNone(added.definition().agent());
     if (added.isTurnedOff()) {
       turnedOff.add(added);
       return;
@@ -51,6 +53,7 @@ final class Declarations {
   void addDevice(FencingDeviceDefinition definition, FencingDevice device) {
     Objects.requireNonNull(device, "device");
     DeviceCheck.require(definition, device);
+    AgentSecrets.requireNone(definition.agent());
     if (devices.putIfAbsent(definition.id(), device) != null) {
       throw new IllegalArgumentException(
           "two fencing devices have the id " + definition.id() + ": give one of them another");

@@ -348,7 +348,9 @@ final class NodeMembership extends AbstractMembership {
       throw new JoinException(
           settings.node(), disconnected == null ? joinFailureReason : disconnected);
     } catch (ExecutionException e) {
-      throw new JoinException(settings.node(), joinFailureReason);
+      // A refusal has the same message, whether or not it has ended the node by now.
+      String refusal = layer.isWaitingInVain() ? layer.whyDisconnected() : null;
+      throw new JoinException(settings.node(), refusal == null ? joinFailureReason : refusal);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new JoinException(settings.node(), "the waiting thread was interrupted");

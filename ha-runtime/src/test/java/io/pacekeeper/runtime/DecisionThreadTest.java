@@ -32,7 +32,8 @@ class DecisionThreadTest {
           Set.of(),
           ShardPlacement.NONE,
           ConstraintGraph.of(new TreeMap<>()),
-          List.of());
+          List.of(),
+          /* replicaScores= */ List.of());
   private static final Transition NOTHING = new Transition(List.of(), new TreeMap<>(), null);
   private static final Effect.Decide PLAN = new Effect.Decide(CIB, Instant.EPOCH, true);
   private static final Effect.Decide REAL = new Effect.Decide(CIB, Instant.MAX, false);

@@ -1,5 +1,6 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
@@ -19,6 +20,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.whatif.PlayedDecision;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -148,6 +150,53 @@ public final class Activities {
         && view.forecast().actions().isEmpty();
   }
 
+  /** Returns whether these resources or shards are where and what they are going to stay. */
+  static boolean areSettled(ClusterView view, Collection<String> ids) {
+    Set<String> names = Set.copyOf(ids);
+    return names.isEmpty()
+        || (view.status().resources().stream()
+                .filter(status -> InstanceName.isOfAny(status.id(), names))
+                .flatMap(status -> status.active().stream())
+                .noneMatch(Activities::isUnderWay)
+            && started(view.cib(), names).equals(started(view.atRest(), names)));
+  }
+
+  private static Set<List<Object>> started(Cib cib, Set<String> names) {
+    Set<List<Object>> places = new HashSet<>();
+    for (NodeState node : cib.nodes().values()) {
+      node.resources()
+          .forEach((id, state) -> {
+            if (state.phase() == ResourceState.Phase.STARTED && InstanceName.isOfAny(id, names)) {
+              places.add(List.of(id, node.name(), isPromoted(state)));
+            }
+          });
+    }
+    return places;
+  }
+
+  /**
+   * Returns whether the cluster has a DC and knows the state of each node. Otherwise, as just after
+   * an outage of the store, it proves nothing that a resource has no place.
+   */
+  static boolean isSteady(ClusterView view) {
+    ClusterStatus.Dc dc = view.status().dc();
+    return dc != null
+        && dc.member()
+        && view.cib().nodes().values().stream()
+            .map(NodeState::membership)
+            .allMatch(
+                it -> it == NodeState.Membership.ONLINE || it == NodeState.Membership.OFFLINE);
+  }
+
+  /** Returns the words for a failed start of a resource, in brackets; empty if there is none. */
+  static String failedStart(ClusterView view, String resource) {
+    return failures(view, resource).stream()
+        .filter(one -> one.operation() == Operation.START)
+        .map(one -> " (its start failed on %s: %s)".formatted(one.node(), one.reason()))
+        .findFirst()
+        .orElse("");
+  }
+
   private static boolean isUnderWay(Activity activity) {
     return activity.phase() == Phase.STARTING
         || activity.phase() == Phase.STOPPING
@@ -227,10 +276,17 @@ public final class Activities {
     return lines;
   }
 
-  /** Only an administrator can end a block, so there is nothing to wait for. */
+  /**
+   * Only an administrator can end a block, so there is nothing to wait for. A block that halts its
+   * JVM ends with that JVM.
+   */
   static void requireNotBlocked(ClusterView view, String resource) {
     for (Activity activity : of(view, resource)) {
-      if (activity.phase() == Phase.BLOCKED) {
+      NodeState node = view.cib().nodes().get(activity.node());
+      if (activity.phase() == Phase.BLOCKED
+          && activity.confirmed()
+          && (node == null
+              || node.resources().values().stream().noneMatch(ResourceState::haltsItsNode))) {
         throw new HaException(
             "%s is blocked because it failed to stop on %s; see pk status, then run pk resource cleanup %s"
                 .formatted(resource, activity.node(), resource));

@@ -89,6 +89,7 @@ public record AddClaim(
       case STANDBY ->
           plan.awaiting(
               emptied(view, subjects, timeout)
+                  .locating(List.of())
                   .whileWanted(later -> whyEnded(later, subjects, wanted)),
               LingeringRuns.awaitOf(
                   view,

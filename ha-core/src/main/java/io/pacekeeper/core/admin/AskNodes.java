@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param resource the resource or group; null for all
  * @param node null for all nodes that are online
- * @param argument the operation of a {@link NodeRequest.Kind#RUN}, otherwise empty
+ * @param argument the operation of a {@link NodeRequest.Kind#RUN}, the limit of a cleanup, or empty
  */
 public record AskNodes(
     NodeRequest.Kind kind, @Nullable String resource, @Nullable String node, String argument)
@@ -53,6 +53,11 @@ public record AskNodes(
   /** Returns the verb that forgets failures. */
   public static AskNodes cleanup(@Nullable String resource, @Nullable String node) {
     return new AskNodes(NodeRequest.Kind.CLEANUP, resource, node, "");
+  }
+
+  /** Returns the same cleanup, which a job's node refuses if more due times are open. */
+  public AskNodes droppingAtMost(long dueTimes) {
+    return new AskNodes(kind, resource, node, NodeRequest.droppingAtMost(dueTimes));
   }
 
   /** Asks each active instance of a resource to begin its work now. */

@@ -74,7 +74,9 @@ public record BanResource(String resource, @Nullable String node, @Nullable Dura
     return timeout == null
         ? plan
         : plan.awaiting(
-            departure(target, from, timeout).whileWanted(later -> whyEnded(later, location)),
+            departure(target, from, timeout)
+                .locating(List.of())
+                .whileWanted(later -> whyEnded(later, location)),
             LingeringRuns.awaitOf(
                 view,
                 job -> target.ids().contains(job.id()),

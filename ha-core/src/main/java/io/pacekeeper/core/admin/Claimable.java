@@ -4,6 +4,8 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.GroupSettings;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
+import io.pacekeeper.core.document.ClaimNote;
+import io.pacekeeper.core.document.ClaimNote.State;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
@@ -16,20 +18,18 @@ import java.util.function.UnaryOperator;
 
 /** A state that lasts as long as anybody claims it, and the document that holds those claims. */
 public enum Claimable {
-  DISABLED("disabled", "disable", "enable"),
-  RESOURCE_MAINTENANCE("in maintenance", "maintenance", "unmaintenance"),
-  STANDBY("in standby", "standby", "unstandby"),
-  NODE_MAINTENANCE("in maintenance", "maintenance", "unmaintenance"),
-  CLUSTER_MAINTENANCE("in maintenance", "maintenance", "unmaintenance");
+  DISABLED("disabled", State.DISABLED),
+  RESOURCE_MAINTENANCE("in maintenance", State.MAINTENANCE),
+  STANDBY("in standby", State.STANDBY),
+  NODE_MAINTENANCE("in maintenance", State.MAINTENANCE),
+  CLUSTER_MAINTENANCE("in maintenance", State.MAINTENANCE);
 
   private final String adjective;
-  private final String claiming;
-  private final String releasing;
+  private final State noted;
 
-  Claimable(String adjective, String claiming, String releasing) {
+  Claimable(String adjective, State noted) {
     this.adjective = adjective;
-    this.claiming = claiming;
-    this.releasing = releasing;
+    this.noted = noted;
   }
 
   /** Returns the word for something in this state. */
@@ -92,9 +92,8 @@ public enum Claimable {
 
   /** Returns the words for the history. */
   String deed(String subject, boolean claims) {
-    return (claims ? claiming : releasing)
-        + " of "
-        + (this == CLUSTER_MAINTENANCE ? "the cluster" : subject);
+    return new ClaimNote(noted, this == CLUSTER_MAINTENANCE ? ClaimNote.CLUSTER : subject, claims)
+        .format();
   }
 
   List<Claim> read(Edits edits, String subject) {

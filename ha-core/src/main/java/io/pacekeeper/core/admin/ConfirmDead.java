@@ -93,7 +93,7 @@ public record ConfirmDead(String node, BinaryOperator<String> message) implement
     Held seen = held(view);
     return Plan.saying()
         .awaiting(
-            new Goal(watchFor(view), later -> Map.of(), seen::hasMoved, null),
+            new Goal(watchFor(view), later -> Map.of(), seen::hasMoved, null, id -> true),
             (later, by) -> {
               if (seen.hasMoved(later)) {
                 return confirmEarlierJvms(later, by);

@@ -1,11 +1,18 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.api.ClusterStatus.FailedOperation;
+import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.GroupSettings;
+import io.pacekeeper.core.constraint.ConstraintGraph;
+import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.core.protocol.GroupName;
+import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +36,9 @@ public record EndClaims(
     Claimable state, List<String> names, @Nullable String owner, boolean everybody)
     implements Verb {
   private static final String TARGET_ROLE = "target-role";
+
+  /** How long an enable lets the cluster retry failed starts, as for a database that is late. */
+  private static final Duration FIRST_RETRIES = Duration.ofSeconds(15);
 
   public EndClaims {
     names = List.copyOf(names);
@@ -67,10 +78,18 @@ public record EndClaims(
         ? plan.awaitingIfAsked(
             caller,
             timeout ->
-                started(subjects, timeout)
+                started(view, subjects, timeout)
                     .whileWanted(later -> disabledAgain(view, later, subjects)),
             subjects.stream().map(id -> id + " is started").toArray(String[]::new))
         : plan.awaitingIfAsked(caller, Goal::rest);
+  }
+
+  /** Returns whether it enables a resource whose start has failed before. */
+  public boolean meetsFailedStart(ClusterView view) {
+    return state == Claimable.DISABLED
+        && names.stream()
+            .flatMap(name -> GroupName.members(name, view.cib().resources()).stream())
+            .anyMatch(id -> !Activities.failedStart(view, id).isEmpty());
   }
 
   /** The caller was told of the claims that stayed, and may be waiting for their end. */
@@ -187,13 +206,71 @@ public record EndClaims(
         .orElse(null);
   }
 
-  private static Goal started(List<String> resources, Duration timeout) {
+  private Goal started(ClusterView before, List<String> resources, Duration timeout) {
     Function<ClusterView, List<String>> left =
-        view -> resources.stream().filter(id -> !Activities.isStarted(view, id)).toList();
+        view ->
+            resources.stream()
+                .filter(id -> !isStarted(view, id) || whyNoNode(before, view, id).isPresent())
+                .toList();
     return Goal.of(
+            resources,
+            timeout,
+            view -> {
+              if (!view.now().isBefore(before.now().plus(FIRST_RETRIES))) {
+                for (String id : resources) {
+                  whyNoNode(before, view, id)
+                      .ifPresent(why -> {
+                        throw new HaException(why);
+                      });
+                }
+              }
+              return left.apply(view).isEmpty();
+            },
+            view -> Goal.late(left.apply(view).get(0), "started", timeout, ""))
+        .locating(List.of())
+        .alsoAbout(dependents(before.cib().graph(), resources));
+  }
+
+  private static Set<String> dependents(ConstraintGraph graph, List<String> resources) {
+    return ConstraintGraph.reach(
         resources,
-        timeout,
-        view -> left.apply(view).isEmpty(),
-        view -> Goal.late(left.apply(view).get(0), "started", timeout, ""));
+        id -> graph.followers(id, Edge.class).filter(Edge::binds).map(edge -> edge.other(id)));
+  }
+
+  /** A shard whose start has failed on one node is still to start on the next. */
+  private static boolean isStarted(ClusterView view, String id) {
+    return Activities.isStarted(view, id)
+        && (Activities.failures(view, id).isEmpty() || Activities.areSettled(view, List.of(id)));
+  }
+
+  /** Says so if failed starts, its own or those of what it needs, leave a resource no node. */
+  private Optional<String> whyNoNode(ClusterView before, ClusterView view, String resource) {
+    List<FailedOperation> starts =
+        view.status().failures().stream()
+            .filter(failure -> failure.operation() == Operation.START)
+            .toList();
+    if (starts.isEmpty()
+        || !state.holding(view, resource).isEmpty()
+        || !Activities.isSteady(view)) {
+      return Optional.empty();
+    }
+    for (ResourceStatus one : view.status().resources()) {
+      if (!InstanceName.isOf(one.id(), resource) || !one.active().isEmpty()) {
+        continue;
+      }
+      String own = Activities.failedStart(view, one.id());
+      boolean hopeless =
+          own.isEmpty()
+              ? !before.status().failures().containsAll(starts)
+                  && Activities.isStopped(view, resource)
+                  && Activities.isAtRest(view)
+              : Activities.areSettled(view, List.of(one.id()));
+      if (hopeless) {
+        return Optional.of(
+            "%s is enabled, but cannot run on any node now%s; to see why, run pk resource explain %1$s"
+                .formatted(one.id(), own));
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -2,8 +2,10 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ResourceLocation;
+import io.pacekeeper.core.scheduler.explain.ScoreWords;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.Forecast;
+import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -78,7 +80,8 @@ public record MoveResource(
                 whole.equals(target) ? "" : ", with its group " + whole.name(),
                 sticky ? ", where it will stay: " + location.id() : ""));
 
-    Relocation relocation = new Relocation(resource, location, moving);
+    Relocation relocation =
+        new Relocation(resource, location, moving, Followers.of(view, moved, moving, to));
     return sticky
         ? relocation.sticky(view, caller, messages)
         : relocation.temporary(view, caller, messages, Verb.saying(resource + " is on " + to));
@@ -91,9 +94,8 @@ public record MoveResource(
    */
   @Override
   public List<String> preview(ClusterView view, Requester caller) {
-    return Verb.super.preview(view, caller).stream()
-        .map(line -> line.replaceFirst("\\S+" + HIGHER_THEN, "because of this move"))
-        .toList();
+    ClusterView after = Edits.after(view, plan(view, caller).writes());
+    return ClusterSimulation.firstTransition(after.cib(), view.now(), ScoreWords.PREVIEW_OF_MOVE);
   }
 
   private static boolean isLeaving(ClusterView view, String id, String node) {

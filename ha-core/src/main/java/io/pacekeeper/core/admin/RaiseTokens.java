@@ -45,7 +45,10 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
     StoreRollback last = before.restored();
     boolean lostRuns = last != null && last.sinceLostLeases(view.now()) != null;
     boolean wiped = last != null && last.warningOfWipe(view.now()) != null;
-    if (stopped && before.hold().isZero() && !lostRuns && !wiped) {
+    // The procedure for a restore confirms after the raise, whether or not the store has a wait.
+    boolean unconfirmed =
+        last != null && last.term() == before.term() && last.waitsEndedAt() == null;
+    if (stopped && before.hold().isZero() && !lostRuns && !wiped && !unconfirmed) {
       throw Refusals.notPossible(
           "nothing was raised: the cluster waits for no lost lease, so leave out --confirm-stopped");
     }
@@ -78,7 +81,8 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
     return active.isEmpty()
         ? Plan.saying()
         : Plan.saying(
-            "these resources keep their smaller token until they are restarted: " + active);
+            "if these resources still run, they keep their smaller token until they are restarted: "
+                + active);
   }
 
   private static long base(OrderNumber above, long term) {

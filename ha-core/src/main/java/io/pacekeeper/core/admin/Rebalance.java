@@ -133,13 +133,15 @@ public record Rebalance(int maxMoves) implements Verb {
       ResourceLocation location =
           MoveConstraints.rebalance(move.resource(), move.to(), Relocation.expiry(view, caller));
       // The cluster may have changed since the moves were chosen.
-      Forecast forecast =
-          MoveConstraints.requirePossible(view, location, caller.note(view, "question")).forecast();
+      ClusterView moved =
+          MoveConstraints.requirePossible(view, location, caller.note(view, "question"));
+      Forecast forecast = moved.forecast();
       List<String> moving = new ArrayList<>(List.of(move.resource()));
       move.along().stream()
           .filter(id -> move.to().equals(forecast.nodeOf(id)))
           .forEach(moving::add);
-      return new Relocation(move.resource(), location, moving)
+      return new Relocation(
+              move.resource(), location, moving, Followers.of(view, moved, moving, move.to()))
           .temporary(view, caller, List.of(), rest(done + 1));
     }
   }

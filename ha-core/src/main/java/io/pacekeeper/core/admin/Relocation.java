@@ -13,7 +13,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The steps of a move that has been checked.
@@ -21,8 +24,10 @@ import java.util.Set;
  * @param name the resource or group, as the caller named it
  * @param location the constraint that moves it
  * @param moving the resources that have to arrive
+ * @param followers what has to arrive with them
  */
-record Relocation(String name, ResourceLocation location, List<String> moving) {
+record Relocation(
+    String name, ResourceLocation location, List<String> moving, Followers followers) {
   /** Returns when a temporary constraint ends if its caller dies and cannot remove it. */
   static Instant expiry(ClusterView view, Requester caller) {
     return view.now().plus(caller.stepTimeout()).plus(Goal.GRACE);
@@ -33,13 +38,19 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
     return put(view, caller, messages)
         .awaitingIfAsked(
             caller,
-            timeout -> arrival(view, timeout, "; the move stays in force: " + location.id()),
+            timeout ->
+                arrival(
+                    view,
+                    timeout,
+                    "; the move stays in force: " + location.id(),
+                    followers::haveArrived),
             name + " is on " + node());
   }
 
   /** Adds the constraint, waits for the resources, and removes it again. */
   Plan temporary(ClusterView view, Requester caller, List<String> messages, Verb afterwards) {
     Instant until = Objects.requireNonNull(location.until());
+    Duration timeout = caller.stepTimeout();
     // An undo restores a sticky move. What ends before this move is taken for another temporary
     // one.
     List<ResourceLocation> replaced =
@@ -48,14 +59,32 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
             .toList();
     return put(view, caller, messages)
         .awaiting(
-            arrival(view, caller.stepTimeout(), ""),
-            (later, by) -> remove(later, by, StoredText.DONE, List.of()).then(afterwards))
+            arrival(
+                view, timeout, "", later -> followers.haveArrivedOrAreLate(view, later, timeout)),
+            (later, by) ->
+                finish(view, later, by).then(followers.orLate(later, timeout, afterwards)))
         .undoneBy(
             (later, by) -> remove(later, by, StoredText.TAKEN_BACK, replaced),
             "the move of %s to %s was withdrawn, but a start or stop that has begun goes on"
                 .formatted(name, node()),
             "the constraint %s stays until %s: remove it with pk resource clear %s"
                 .formatted(location.id(), caller.time(until), name));
+  }
+
+  /** Notes the move as done, unless a failure meanwhile would take the resources away again. */
+  private Plan finish(ClusterView before, ClusterView view, Requester caller) {
+    Plan done = remove(view, caller, StoredText.DONE, List.of());
+    List<FailedOperation> failures = new ArrayList<>(view.status().failures());
+    failures.removeAll(before.status().failures());
+    failures.removeIf(failure -> !failure.node().equals(node()));
+    if (!failures.isEmpty()
+        && !node().equals(Edits.after(view, done.writes()).forecast().nodeOf(moving.get(0)))) {
+      FailedOperation first = failures.get(0);
+      throw new HaException(
+          "%s cannot stay on %s, where %s has failed: %s"
+              .formatted(name, node(), first.resource(), first.reason()));
+    }
+    return done;
   }
 
   private String node() {
@@ -85,31 +114,45 @@ record Relocation(String name, ResourceLocation location, List<String> moving) {
     return edits.plan(List.of());
   }
 
-  private Goal arrival(ClusterView before, Duration timeout, String whatStays) {
+  private Goal arrival(
+      ClusterView before, Duration timeout, String whatStays, Predicate<ClusterView> followed) {
     Set<FailedOperation> known = Set.copyOf(before.status().failures());
     return Goal.of(
-        moving,
-        timeout,
-        view -> {
-          moving.forEach(id -> requireNoFailedStart(view, id, known, whatStays));
-          boolean arrived = Activities.areOnlyOn(view, moving, node());
-          if (!arrived && !MoveConstraints.holds(view, location)) {
-            throw new HaException(
-                location.holds(view.now())
-                    ? "somebody else has moved or cleared " + name + " meanwhile"
-                    : "the move of "
-                        + name
-                        + " has expired before it was carried out; let it last longer");
-          }
-          NodeState target = view.cib().nodes().get(node());
-          if (!arrived && (target == null || target.membership() != NodeState.Membership.ONLINE)) {
-            throw new HaException(
-                "%s is not online any more, so %s cannot move there%s"
-                    .formatted(node(), name, whatStays));
-          }
-          return arrived;
-        },
-        view -> Goal.late(name, "on " + node(), timeout, whatStays));
+            Stream.concat(moving.stream(), followers.ids().stream()).toList(),
+            timeout,
+            view -> {
+              moving.forEach(id -> requireNoFailedStart(view, id, known, whatStays));
+              Optional<String> failure = followers.whyFailed(view);
+              if (failure.isPresent()) {
+                throw new HaException(failure.get() + whatStays);
+              }
+              boolean arrived = Activities.areOnlyOn(view, moving, node()) && followed.test(view);
+              if (!arrived && !MoveConstraints.holds(view, location)) {
+                throw new HaException(
+                    location.holds(view.now())
+                        ? "somebody else has moved or cleared " + name + " meanwhile"
+                        : "the move of "
+                            + name
+                            + " has expired before it was carried out; let it last longer");
+              }
+              NodeState target = view.cib().nodes().get(node());
+              if (!arrived
+                  && (target == null || target.membership() != NodeState.Membership.ONLINE)) {
+                throw new HaException(
+                    "%s is not online any more, so %s cannot move there%s"
+                        .formatted(node(), name, whatStays));
+              }
+              return arrived;
+            },
+            view -> {
+              boolean leads = Activities.areOnlyOn(view, moving, node());
+              return Goal.late(
+                  leads ? followers.awaited(view).get(0) : name,
+                  "on " + node(),
+                  timeout,
+                  whatStays);
+            })
+        .locating(moving);
   }
 
   private void requireNoFailedStart(

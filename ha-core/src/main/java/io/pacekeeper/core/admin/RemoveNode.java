@@ -41,9 +41,8 @@ public record RemoveNode(String node, boolean force) implements Verb {
     }
     requireGone(view);
     ChangeNote note = caller.note(view, "node delete " + node + lastDeath(view));
-    HostDocument waiting = ClusterLookup.readable(view, DocumentKey.host(node), HostDocument.class);
     Edits edits = new Edits(view);
-    edits.config(config -> without(config, waiting, note));
+    edits.config(config -> without(config, view, note));
     edits.directives(all -> MoveConstraints.without(all, this::isOnNode, note));
     List<Transaction.Step> steps = new ArrayList<>(edits.plan(List.of()).writes());
     steps.addAll(deletions(node, key -> ClusterLookup.stored(view, key)));
@@ -81,17 +80,18 @@ public record RemoveNode(String node, boolean force) implements Verb {
     }
   }
 
-  private ConfigDocument without(
-      ConfigDocument config, @Nullable HostDocument waiting, ChangeNote note) {
+  private ConfigDocument without(ConfigDocument config, ClusterView view, ChangeNote note) {
     TreeMap<String, Participation> participation = new TreeMap<>(config.participation());
-    Participation own = config.participation(node);
-    if (config.nodes() != null || waiting == null) {
+    // What was kept for the JVMs of nodes that were removed earlier ends with those JVMs.
+    participation.keySet().removeIf(name -> !config.admits(name) && waiting(view, name) == null);
+    HostDocument waiting = waiting(view, node);
+    if (waiting == null) {
       participation.remove(node);
-    } else if (own.isWanted(waiting.process())) {
-      // Any node may join an open cluster, so keep the running JVM from rejoining by itself.
-      participation.put(
-          node,
-          own.withWish(new Participation.Wish(false, waiting.process(), note.by(), note.at())));
+    } else {
+      // This keeps the JVM from rejoining an open cluster, and shows that it waits on purpose.
+      Participation.Wish stop =
+          new Participation.Wish(false, waiting.process(), note.by(), note.at());
+      participation.put(node, config.participation(node).withWish(stop));
     }
     ConfigDocument next =
         withoutExtendedLocations(config)
@@ -104,6 +104,10 @@ public record RemoveNode(String node, boolean force) implements Verb {
     TreeMap<String, Integer> others = new TreeMap<>(config.nodes());
     others.remove(node);
     return next.withNodes(others);
+  }
+
+  private static @Nullable HostDocument waiting(ClusterView view, String name) {
+    return ClusterLookup.readable(view, DocumentKey.host(name), HostDocument.class);
   }
 
   private ConfigDocument withoutExtendedLocations(ConfigDocument config) {

@@ -2,7 +2,6 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
-import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.Claim;
@@ -31,10 +30,12 @@ record RestartProgress(
   Goal stop(Predicate<ClusterView> over) {
     Goal goal =
         Goal.of(
-            active,
-            timeout,
-            over,
-            view -> Goal.late(name, "stopped", timeout, "; the cluster goes on with the restart"));
+                active,
+                timeout,
+                over,
+                view ->
+                    Goal.late(name, "stopped", timeout, "; the cluster goes on with the restart"))
+            .locating(List.of());
     return new Goal(
         timeout,
         // Before the request is written, its absence does not mean that the stop is over.
@@ -42,7 +43,8 @@ record RestartProgress(
             over.test(view) && !view.cib().equals(before) ? Map.of() : goal.progress().apply(view),
         goal.reached(),
         goal.late(),
-        goal.needs());
+        goal.needs(),
+        goal.subjects());
   }
 
   /** Returns the step after the stop. */
@@ -50,7 +52,7 @@ record RestartProgress(
     requireNoOldInstance(view);
     return Plan.saying(name + ": stopped")
         .awaiting(
-            Goal.of(active, timeout, this::isBack, this::late),
+            Goal.of(active, timeout, this::isBack, this::late).locating(List.of()),
             Verb.saying(name + " was restarted"));
   }
 
@@ -92,12 +94,12 @@ record RestartProgress(
           "%s was stopped, and %s has disabled it meanwhile"
               .formatted(slot.resource(), claims.get(0).owner()));
     }
-    String failure = failedStart(view, slot);
+    String failure = Activities.failedStart(view, slot.name());
     // A service may set its promotion score long after its start.
     boolean mayFollow =
         failure.isEmpty()
             && missing.counts().keySet().stream().anyMatch(RunningInstances.Slot::promoted);
-    if (!mayFollow && Activities.isAtRest(view)) {
+    if (!mayFollow && Activities.isSteady(view) && Activities.isAtRest(view)) {
       throw new HaException(
           "%s was stopped, and cannot run on any node now%s; to see why, run pk resource explain %s"
               .formatted(affected.describe(slot), failure, slot.resource()));
@@ -112,15 +114,7 @@ record RestartProgress(
         .formatted(
             affected.describe(slot),
             Durations.format(timeout),
-            failedStart(view, slot),
+            Activities.failedStart(view, slot.name()),
             slot.resource());
-  }
-
-  private static String failedStart(ClusterView view, RunningInstances.Slot slot) {
-    return Activities.failures(view, slot.name()).stream()
-        .filter(one -> one.operation() == Operation.START)
-        .map(one -> " (its start failed on %s: %s)".formatted(one.node(), one.reason()))
-        .findFirst()
-        .orElse("");
   }
 }

@@ -12,16 +12,17 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
-/** What else the cluster would stop if resources were disabled. */
+/** What the cluster would stop because of a change. */
 final class StopEffects {
   private StopEffects() {}
 
   /** Throws if others would stop, move or be demoted, which they would not do anyway. */
   static void requireNone(ClusterView view, ClusterView disabled, Collection<String> resources) {
-    Set<String> others = stops(disabled.cib(), view.now());
+    Set<String> others = stops(disabled.cib(), view.now(), action -> true);
     others.removeAll(resources);
-    others.removeAll(stops(view.cib(), view.now()));
+    others.removeAll(stops(view.cib(), view.now(), action -> true));
     if (!others.isEmpty()) {
       throw Refusals.nothingChanged(
           "%s would stop or move, too; to disable %s all the same, leave out --safe"
@@ -29,11 +30,19 @@ final class StopEffects {
     }
   }
 
-  private static Set<String> stops(Cib cib, Instant now) {
+  /** Returns what a change would stop or demote without waiting until it is idle. */
+  static Set<String> forced(ClusterView view, ClusterView changed) {
+    Set<String> stopped = stops(changed.cib(), view.now(), action -> !action.whenIdle());
+    stopped.removeAll(stops(view.cib(), view.now(), action -> !action.whenIdle()));
+    return stopped;
+  }
+
+  private static Set<String> stops(Cib cib, Instant now, Predicate<ResourceAction> which) {
     Set<String> stopped = new TreeSet<>();
     for (PlayedDecision step : PlayedDecision.sequence(cib, now, Scheduler::schedule)) {
       for (Transition.Action action : step.transition().actions()) {
         if (action instanceof ResourceAction it
+            && which.test(it)
             && (it.operation() == Operation.STOP || it.operation() == Operation.DEMOTE)) {
           stopped.add(InstanceName.resource(it.resource()));
         }

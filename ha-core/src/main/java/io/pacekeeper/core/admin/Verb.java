@@ -1,7 +1,7 @@
 package io.pacekeeper.core.admin;
 
 import io.pacekeeper.core.cib.Cib;
-import io.pacekeeper.core.scheduler.explain.ActionReasons;
+import io.pacekeeper.core.scheduler.explain.ScoreWords;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import java.time.Instant;
@@ -17,9 +17,6 @@ import java.util.Set;
  */
 @FunctionalInterface
 public interface Verb {
-  /** The words that follow a node's name when a preview explains why a resource moves there. */
-  String HIGHER_THEN = " would then have a higher score";
-
   /**
    * Returns what to write, and what follows. It is called again with a newer view if somebody else
    * has written meanwhile.
@@ -73,8 +70,6 @@ public interface Verb {
    * the previewed change has not been made yet.
    */
   static List<String> transition(Cib cib, Instant now) {
-    return ClusterSimulation.firstTransition(cib, now).stream()
-        .map(line -> line.replace(ActionReasons.HIGHER_SCORE, HIGHER_THEN))
-        .toList();
+    return ClusterSimulation.firstTransition(cib, now, ScoreWords.PREVIEW);
   }
 }

@@ -6,7 +6,6 @@ import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.api.admin.ClusterAdmin;
 import io.pacekeeper.api.admin.SavedCheckpoints;
-import io.pacekeeper.api.internal.RunWatch;
 import io.pacekeeper.core.admin.AddClaim;
 import io.pacekeeper.core.admin.AskNodes;
 import io.pacekeeper.core.admin.BanResource;
@@ -34,7 +33,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -239,11 +237,8 @@ public final class Administration implements ClusterAdmin {
 
   @Override
   public Change.Run runJob(String job) {
-    RunWatch.Provider watches =
-        ServiceLoader.load(RunWatch.Provider.class, RunWatch.class.getClassLoader())
-            .findFirst()
-            .orElse(null);
-    return new Changes.OfRun(this, new RunJob(Objects.requireNonNull(job, "job"), watches));
+    return new Changes.OfRun(
+        this, new RunJob(Objects.requireNonNull(job, "job"), AftermathWait.runs()));
   }
 
   @Override

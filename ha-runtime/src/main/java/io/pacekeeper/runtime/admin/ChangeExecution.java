@@ -4,11 +4,14 @@ import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.admin.Change;
+import io.pacekeeper.core.admin.Aftermath;
 import io.pacekeeper.core.admin.Goal;
+import io.pacekeeper.core.admin.JobRuns;
 import io.pacekeeper.core.admin.Plan;
 import io.pacekeeper.core.admin.Requester;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.controller.Input;
+import io.pacekeeper.core.document.Ending;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +32,9 @@ import org.jspecify.annotations.Nullable;
  * save reads, because it would fire at each renewal of a lease.
  */
 public final class ChangeExecution {
-  private static final int MAX_ATTEMPTS = 10;
+  /** All changes write the directives, so one may lose against each of many others. */
+  private static final int MAX_ATTEMPTS = 100;
+
   private static final String STAYS = "what was stored stays in force";
 
   private final StoreConnection store;
@@ -36,13 +42,24 @@ public final class ChangeExecution {
   private final @Nullable Duration confirmationTimeout;
   private final Consumer<String> listener;
   private final DeadlockGuard guard;
+  private final RecordedAction action;
   private final List<String> messages = new ArrayList<>();
+
+  /** How many of the messages came before the end of the last wait. */
+  private int beforeOutcome;
 
   /** Whether anything was, or may have been, written. */
   private boolean changed;
 
-  private boolean goesOn;
+  private Ending ending = Ending.FAILED;
+
+  /** What the last wait has left of the caller's timeout. */
+  private Duration timeLeft = Duration.ZERO;
+
   private Plan.@Nullable Undo undo;
+
+  /** Null until a step waits for resources to start or stop. */
+  private @Nullable Aftermath aftermath;
 
   /** The keys of the progress that is no news any more. */
   private final Set<Object> known = new HashSet<>();
@@ -82,6 +99,7 @@ public final class ChangeExecution {
       Consumer<String> listener,
       DeadlockGuard guard) {
     this.guard = guard;
+    this.action = new RecordedAction(store, caller);
     this.store = store;
     this.caller = caller;
     this.confirmationTimeout = confirmationTimeout;
@@ -95,6 +113,22 @@ public final class ChangeExecution {
    * @throws HaException if it has failed later
    */
   public Change.Outcome run(Verb verb) {
+    if (verb instanceof Rest) {
+      action.resume();
+    }
+    try {
+      Change.Outcome outcome = carryOut(verb);
+      action.conclude(ending, String.join("; ", messages.subList(beforeOutcome, messages.size())));
+      return outcome;
+    } catch (DeadlockGuard.WaitEnded e) {
+      throw e; // A stop is about to time out, so there is no time for a write.
+    } catch (HaException e) {
+      action.conclude(ending, String.valueOf(e.getMessage()));
+      throw e;
+    }
+  }
+
+  private Change.Outcome carryOut(Verb verb) {
     try {
       ClusterView before = null;
       for (Verb next = verb; next != null; ) {
@@ -114,39 +148,48 @@ public final class ChangeExecution {
             .operations()
             .beginWait((id, operation) -> plan.waitsFor(id, operation, step.before()));
         if (plan.confirming() != null) {
-          ConfirmationWait.await(
-              store, plan.confirming(), confirmationTimeout, this::report, check);
+          confirm(plan.confirming(), check);
         }
         if (plan.goal() != null) {
           await(plan.goal(), next.needsCheckpointsOf(), before, check);
+          beforeOutcome = messages.size();
         }
         next = plan.next();
       }
+      ending = Ending.DONE;
+      lastWords().forEach(this::report);
       return new Done(changed, List.copyOf(messages));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw failure(new HaException("interrupted", e));
+      throw concluded(failure(new HaException("interrupted", e)));
     } catch (DeadlockGuard.WaitEnded e) {
+      ending = Ending.UNFINISHED;
       throw e;
     } catch (RuntimeException e) {
-      throw failure(e);
+      throw concluded(failure(e));
     } finally {
       guard.operations().endWait();
     }
   }
 
-  /**
-   * Returns whether {@link #run} stopped waiting for the change without undoing it. The cluster
-   * then continues to carry the change out.
-   */
-  public boolean goesOn() {
-    return goesOn;
+  /** Returns how the change has ended, once {@link #run} has returned or thrown. */
+  public Ending ending() {
+    return ending;
   }
 
-  /** Returns what the cluster would do after a verb. */
+  /** Returns a warning for each run of a job that a verb would interrupt. It changes nothing. */
+  public List<String> runWarnings(Verb verb, ClusterView view) {
+    Set<String> jobs = JobRuns.stoppedBy(verb, view, caller);
+    return jobs.isEmpty() ? List.of() : JobRuns.warnings(jobs, store.viewWithCheckpointsOf(jobs));
+  }
+
+  /** Returns what the cluster would do after a verb, and which runs that would interrupt. */
   List<String> preview(Verb verb) {
     try {
-      return List.copyOf(verb.preview(readFor(verb), caller));
+      ClusterView view = readFor(verb);
+      List<String> lines = new ArrayList<>(verb.preview(view, caller));
+      lines.addAll(runWarnings(verb, view));
+      return List.copyOf(lines);
     } catch (DeadlockGuard.WaitEnded e) {
       throw new HaException(String.valueOf(e.getMessage()), e);
     } catch (InterruptedException e) {
@@ -181,7 +224,8 @@ public final class ChangeExecution {
       // Until the store says otherwise, the write may take effect.
       changed = true;
       undo = step.plan().undo() == null ? undo : step.plan().undo();
-      Input.FromLayer answer = unsure(() -> store.commit(step.plan().transaction(step.before())));
+      Input.FromLayer answer =
+          unsure(() -> store.commit(action.transaction(step.plan(), step.before())));
       if (answer instanceof Input.Committed) {
         return written(step);
       } else if (!(answer instanceof Input.Uncertain)) {
@@ -233,16 +277,21 @@ public final class ChangeExecution {
     try {
       return reading.get();
     } catch (HaException e) {
-      goesOn = changed && undo == null;
-      throw goesOn ? new HaException(e.getMessage() + "; " + STAYS, e) : e;
+      noteOutage();
+      throw changed && undo == null ? new HaException(e.getMessage() + "; " + STAYS, e) : e;
     }
   }
 
+  private void noteOutage() {
+    ending = changed || aftermath != null ? Ending.UNKNOWN : Ending.FAILED;
+  }
+
   /** Asks the store while a write is open. */
-  private static <T> T unsure(Supplier<T> request) {
+  private <T> T unsure(Supplier<T> request) {
     try {
       return request.get();
     } catch (HaException e) {
+      noteOutage();
       throw new HaException(
           e.getMessage() + "; the change may have been stored: check with pk history", e);
     }
@@ -253,12 +302,29 @@ public final class ChangeExecution {
     return step;
   }
 
+  private void confirm(Predicate<String> nodes, Runnable check) {
+    // The wait throws if its time is up, and the request then stays in force.
+    ending = Ending.UNFINISHED;
+    ConfirmationWait.await(
+        store, nodes, confirmationTimeout, this::report, check, this::noteOutage);
+    ending = Ending.FAILED;
+  }
+
   private void await(Goal goal, Set<String> checkpoints, ClusterView before, Runnable check)
       throws InterruptedException {
     known.addAll(goal.progress().apply(before).keySet());
+    Goal.Subjects subjects = goal.subjects();
+    if (subjects != null) {
+      aftermath = aftermath == null ? new Aftermath(before) : aftermath;
+      aftermath.awaits(subjects);
+    }
     for (Polling polling = new Polling(store.waiting()); ; polling.pause(check)) {
       boolean isLast = polling.elapsed().compareTo(goal.timeout()) >= 0;
       ClusterView view = read(() -> store.viewWithCheckpointsOf(checkpoints));
+      timeLeft = caller.stepTimeout().minus(polling.elapsed());
+      if (aftermath != null) {
+        aftermath.see(view);
+      }
       goal.progress()
           .apply(view)
           .forEach((key, line) -> {
@@ -267,16 +333,39 @@ public final class ChangeExecution {
             }
           });
       if (goal.reached().test(view)) {
+        if (aftermath != null && subjects != null) {
+          aftermath.reached(subjects);
+        }
         return;
       } else if (isLast) {
         Function<ClusterView, String> late = goal.late();
         if (late == null) {
           return;
         }
-        goesOn = undo == null;
+        timeLeft = Duration.ZERO;
+        ending = undo == null ? Ending.UNFINISHED : Ending.FAILED;
         throw new HaException(late.apply(view));
       }
     }
+  }
+
+  /** Returns where things run now, and what the change has cost. */
+  private List<String> lastWords() {
+    return aftermath == null || Thread.currentThread().isInterrupted()
+        ? List.of()
+        : new AftermathWait(store, caller, guard).lines(aftermath, ending, timeLeft);
+  }
+
+  /** Adds the rest of the outcome to the message of a change that has not succeeded. */
+  private RuntimeException concluded(RuntimeException failure) {
+    if (ending == Ending.UNKNOWN) {
+      return new HaException("the outcome is unknown: " + failure.getMessage(), failure);
+    }
+    List<String> words =
+        failure instanceof HaException && ending != Ending.REFUSED ? lastWords() : List.of();
+    return words.isEmpty()
+        ? failure
+        : new HaException(failure.getMessage() + "; " + String.join("; ", words), failure);
   }
 
   /** Undoes the step that has failed, and returns an exception that says what stays. */
@@ -286,9 +375,15 @@ public final class ChangeExecution {
       String problem = interrupted ? "interrupted" : String.valueOf(cause.getMessage());
       Plan.Undo open = undo;
       if (open != null) {
-        return new HaException(problem + (interrupted ? ": " : "; ") + undone(open), cause);
+        Ending verdict = ending == Ending.UNKNOWN && !interrupted ? ending : Ending.FAILED;
+        String left = undone(open);
+        ending = verdict;
+        return new HaException(problem + (interrupted ? ": " : "; ") + left, cause);
       } else if (changed && interrupted) {
+        ending = Ending.UNFINISHED;
         return new HaException("interrupted: " + STAYS, cause);
+      } else if (!changed && cause instanceof ChangeRefusedException) {
+        ending = Ending.REFUSED;
       }
       // A refusal would promise that nothing has changed.
       return changed && cause instanceof ChangeRefusedException refusal

@@ -32,7 +32,7 @@ public final class ConfirmationWait {
       Predicate<String> affected,
       @Nullable Duration timeout,
       Consumer<String> notices) {
-    await(store, affected, timeout, notices, () -> {});
+    await(store, affected, timeout, notices, () -> {}, () -> {});
   }
 
   static void await(
@@ -40,14 +40,15 @@ public final class ConfirmationWait {
       Predicate<String> affected,
       @Nullable Duration timeout,
       Consumer<String> notices,
-      Runnable check) {
+      Runnable check,
+      Runnable onOutage) {
     Waiting clock = store.waiting();
     NodeConfirmations nodes = null;
     boolean noticed = false;
     for (Polling polling = new Polling(clock); ; pause(polling, check)) {
       Duration waited = polling.elapsed();
       long sent = clock.now().nanos();
-      List<Stored> documents = read(store);
+      List<Stored> documents = read(store, onOutage);
       Moment answered = clock.now();
       nodes = nodes == null ? new NodeConfirmations(documents, affected) : nodes;
       nodes.update(documents, sent, answered.nanos(), answered.wall());
@@ -73,10 +74,11 @@ public final class ConfirmationWait {
     }
   }
 
-  private static List<Stored> read(StoreConnection store) {
+  private static List<Stored> read(StoreConnection store, Runnable onOutage) {
     try {
       return store.read();
     } catch (HaException e) {
+      onOutage.run();
       throw new HaException(
           "the change is stored, but it is not known whether the nodes have it: " + e.getMessage(),
           e);

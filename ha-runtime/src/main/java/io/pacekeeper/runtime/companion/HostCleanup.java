@@ -12,7 +12,6 @@ import java.time.ZoneId;
 import java.util.Map;
 import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 
 /**
@@ -115,8 +114,7 @@ record HostCleanup(
       // a service has a timeout, but reading a file of the host has none.
       Duration longest = Durations.atMostTenYears(host.maxStopAll());
       extendDeadline.accept(longest.toNanos() + timeoutNanos);
-      CompletableFuture.delayedExecutor(longest.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
-          .execute(() -> giveUp(stopped, longest));
+      DelayedTask.start(longest, () -> giveUp(stopped, longest));
       host.stopAll(log::say);
       clean = true;
     } catch (AgentFailure | IOException | InterruptedException | RuntimeException e) {

@@ -19,8 +19,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -226,8 +224,7 @@ final class JarCopies implements AutoCloseable {
       // A search for a resource that no jar contains makes the class loader open every jar, and the
       // class loader keeps the jars open.
       JarCopies.class.getClassLoader().getResources(FOLDER).hasMoreElements();
-      CompletableFuture.delayedExecutor(DELETE_DELAY.toSeconds(), TimeUnit.SECONDS, Runnable::run)
-          .execute(JarCopies::deleteOwn);
+      DelayedTask.start(DELETE_DELAY, JarCopies::deleteOwn);
     }
   }
 

@@ -69,6 +69,8 @@ record AlertMessage(Kind kind, Map<String, String> variables) {
         alerts.add(done(stopped.node(), stopped.resource(), "stop", stopped.took()));
       } else if (event instanceof ClusterEvent.OperationFailed failed) {
         alerts.add(failed(failed));
+      } else if (event instanceof ClusterEvent.JobFailed run) {
+        alerts.add(failure(resource(run.node(), run.job(), "run", run.describe()), run.timedOut()));
       }
       return alerts;
     }
@@ -97,9 +99,13 @@ record AlertMessage(Kind kind, Map<String, String> variables) {
 
     private static AlertMessage failed(ClusterEvent.OperationFailed failed) {
       String task = failed.operation().name().toLowerCase(Locale.ROOT);
-      AlertMessage alert = resource(failed.node(), failed.resource(), task, failed.reason());
+      return failure(
+          resource(failed.node(), failed.resource(), task, failed.reason()), failed.timedOut());
+    }
+
+    private static AlertMessage failure(AlertMessage alert, boolean timedOut) {
       alert.put("rc", "1");
-      alert.put("status", failed.timedOut() ? TIMED_OUT : ERROR);
+      alert.put("status", timedOut ? TIMED_OUT : ERROR);
       return alert;
     }
 

@@ -196,6 +196,8 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
       LOG.debug("cluster={} {}", cluster, event.describe());
     } else if (event instanceof ClusterEvent.TransitionOrdered ordered && ordered.actions() == 0) {
       LOG.debug("cluster={} {}", cluster, event.describe());
+    } else if (event instanceof ClusterEvent.JobFailed) {
+      LOG.debug("cluster={} {}", cluster, event.describe()); // The job logs it with the trace.
     } else if (isBad(event)) {
       LOG.warn("cluster={} {}", cluster, LogText.of(event));
     } else if (LOG.isInfoEnabled()) {
@@ -228,6 +230,8 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
       return enter(stopped.resource(), 0);
     } else if (event instanceof ClusterEvent.OperationFailed failed) {
       return enter(failed.resource(), 0);
+    } else if (event instanceof ClusterEvent.JobFailed failed) {
+      return enter(failed.job(), 0);
     }
     return log.enter();
   }

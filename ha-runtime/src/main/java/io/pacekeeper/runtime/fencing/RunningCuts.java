@@ -30,6 +30,10 @@ final class RunningCuts {
     try {
       while (call.action() == FencingAction.ON && isCutting(call)) {
         returned.await();
+        // A wait that is both interrupted and signalled may return normally.
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
       }
       if (call.action().isolates()) {
         cuts.add(call);

@@ -1,6 +1,7 @@
 /**
- * Gives nodes and tools access to their host: {@code LocalHost} finds its name, {@code TextFile}
- * reads text files, and {@code NodeFiles} names the files of a node.
+ * Gives nodes and tools access to their host: {@code LocalHost} finds its name, {@code LocalUser}
+ * names the user, {@code TextFile} reads text files, and {@code NodeFiles} names the files of a
+ * node.
  */
 @NullMarked
 @ToolApi

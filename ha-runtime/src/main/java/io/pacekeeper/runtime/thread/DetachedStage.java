@@ -18,7 +18,10 @@ public final class DetachedStage {
     Executor elsewhere =
         task -> {
           try {
-            future.defaultExecutor().execute(task);
+            // Not the common pool, which the application can fill.
+            Thread thread = new Thread(task, "ha-stage");
+            thread.setDaemon(true);
+            thread.start();
           } catch (OutOfMemoryError noThread) {
             task.run(); // Otherwise the stage would report a success as a failure.
           }

@@ -130,6 +130,19 @@ class AlertRunnerTest {
   }
 
   @Test
+  void aProgramIsToldOfAFailedRun() throws IOException {
+    try (AlertRunner alerts = alerts(1, writing().only(AlertScript.Kind.RESOURCE))) {
+      alerts.on(new ClusterEvent.JobFailed("node1", "report", Instant.EPOCH, "no answer", false));
+    }
+    assertThat(written(1).get(0))
+        .containsEntry("CRM_alert_rsc", "report")
+        .containsEntry("CRM_alert_task", "run")
+        .containsEntry("CRM_alert_desc", "job report failed for 1970-01-01T00:00:00Z: no answer")
+        .containsEntry("CRM_alert_rc", "1")
+        .containsEntry("CRM_alert_status", "4");
+  }
+
+  @Test
   void anAlertWithoutAThreadIsLostAndTheNextOneIsTold() throws IOException {
     try (AlertRunner alerts = alerts(1, writing())) {
       try (var shortage = new ThreadShortage(AlertRunner.class)) {
