@@ -38,7 +38,7 @@ import java.util.TreeMap;
  *   <li>{@code CRM_alert_node}: the node that the event is about.
  *   <li>{@code CRM_alert_desc}: {@code member}, {@code lost}, {@code ok} or a reason.
  *   <li>{@code CRM_alert_task} and {@code CRM_alert_rc}, for fencing and resources: the operation,
- *       and its result as 0 or 1.
+ *       and its result as 0 or 1. For the failed run of a job, the operation is {@code run}.
  *   <li>{@code CRM_alert_rsc} and {@code CRM_alert_exec_time}, for resources: the id, and the
  *       duration in milliseconds.
  *   <li>{@code CRM_alert_status}, for resources: 0 for done, 2 for timed out, and 4 for failed.
@@ -72,8 +72,8 @@ public record AlertScript(
     /** A node was fenced, or could not be fenced. Only the DC runs these alerts. */
     FENCING,
     /**
-     * A resource was started or stopped, or one of its operations failed. The resource's node runs
-     * these alerts.
+     * A resource was started or stopped, one of its operations failed, or {@linkplain
+     * ClusterEvent.JobFailed a job's run did}. The resource's node runs these alerts.
      */
     RESOURCE
   }

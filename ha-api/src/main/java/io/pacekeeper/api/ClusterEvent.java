@@ -3,6 +3,7 @@ package io.pacekeeper.api;
 import io.pacekeeper.api.internal.FailureBan;
 import io.pacekeeper.api.status.Warning;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -199,9 +200,9 @@ public sealed interface ClusterEvent {
     NODE_LOST,
     /** The node where they were active has left or is leaving. */
     NODE_LEFT,
-    /** They failed there. */
+    /** They have failed, or a resource that has to run on the same node has. */
     FAILURE,
-    /** Another node suits them better, because of a score, a constraint, a standby or a release. */
+    /** Another node suits them better, because of a request, a score, a constraint or a release. */
     PLACEMENT
   }
 
@@ -330,6 +331,22 @@ public sealed interface ClusterEvent {
           + " ("
           + FailureBan.effect(reason, failcount)
           + ")";
+    }
+  }
+
+  /**
+   * A run of a job has failed with no attempt left, or a crash or a stop has left its due time
+   * open. Only the job's node receives this event, which after a crash is its next node. If a node
+   * is lost at that moment, the event can be missing or come twice.
+   *
+   * @param error what the last attempt threw, or why it ended, in at most 200 characters
+   * @param timedOut whether the last attempt took longer than the job's timeout
+   */
+  record JobFailed(String node, String job, Instant dueTime, String error, boolean timedOut)
+      implements ClusterEvent {
+    @Override
+    public String describe() {
+      return "job " + job + " failed for " + dueTime + ": " + error;
     }
   }
 

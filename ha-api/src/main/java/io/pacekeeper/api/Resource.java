@@ -1,5 +1,6 @@
 package io.pacekeeper.api;
 
+import io.pacekeeper.api.internal.InvalidDefinitionException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -677,8 +678,7 @@ public final class Resource {
       try {
         return value.get();
       } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException(
-            "resource " + id + ": " + setting + ": " + e.getMessage(), e);
+        throw new InvalidDefinitionException(id, setting + ": " + e.getMessage(), e);
       }
     }
   }

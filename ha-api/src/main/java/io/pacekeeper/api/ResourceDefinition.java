@@ -229,6 +229,17 @@ public record ResourceDefinition(
     return handling.agent();
   }
 
+  /**
+   * Returns the monitors that check an instance that is, or is not, promoted. If Java code has no
+   * monitor for its primary, those without a role check the primary too.
+   */
+  public List<MonitorDefinition> monitorsFor(boolean promoted) {
+    List<MonitorDefinition> own = monitors.stream().filter(one -> one.isFor(promoted)).toList();
+    return own.isEmpty() && agent() == null
+        ? monitors.stream().filter(one -> one.role() == Role.STARTED).toList()
+        : own;
+  }
+
   /** Returns whether the cluster promotes instances of this resource. */
   public boolean isPromotable() {
     return cloning != null && cloning.isPromotable();

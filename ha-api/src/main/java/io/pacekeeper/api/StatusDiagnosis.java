@@ -6,6 +6,7 @@ import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.internal.FailureBan;
 import io.pacekeeper.api.internal.StoredText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.api.status.Diagnosis;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.api.status.Warning;
@@ -18,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,7 +28,6 @@ import java.util.stream.Stream;
  * the causes in that order.
  */
 record StatusDiagnosis(ClusterStatus status) {
-  private static final Pattern PLAIN_START = Pattern.compile("(the|no|nothing|it|there|more) .*");
   private static final String LOOK = "See pk history, and the logs of the nodes";
 
   Diagnosis find() {
@@ -38,8 +37,7 @@ record StatusDiagnosis(ClusterStatus status) {
             .filter(count -> isDown(count, idle))
             .map(InstanceCount::resource)
             .collect(Collectors.toSet());
-    // The cause of a count also has the nodes whose capacity would be enough.
-    Predicate<Warning> holdsBack = one -> !one.heldBack().isEmpty() && one.kind() != Kind.CAPACITY;
+    Predicate<Warning> holdsBack = StatusDiagnosis::holdsBack;
     return withoutDc()
         .or(() -> nodes(Membership.UNCLEAN).findFirst().map(this::lost))
         .or(() -> warning(one -> one.kind() == Kind.LEASE || one.kind() == Kind.BLOCKED))
@@ -61,6 +59,12 @@ record StatusDiagnosis(ClusterStatus status) {
             sentences(
                 status.problems().get(0),
                 "If that lasts, see pk history, and the logs of the nodes"));
+  }
+
+  /** Returns whether a warning explains missing instances better than their count does. */
+  static boolean holdsBack(Warning warning) {
+    // The cause of a count also has the nodes whose capacity would be enough.
+    return !warning.heldBack().isEmpty() && warning.kind() != Kind.CAPACITY;
   }
 
   /** Returns whether no instance is active, and a missing instance is not on its way. */
@@ -110,8 +114,7 @@ record StatusDiagnosis(ClusterStatus status) {
         status.nodes().stream().filter(node -> node.details().waitsFor() != null).findFirst();
     if (waiting.isPresent()) {
       return waiting.map(node -> offline(node, "--all"));
-    } else if (status.warnings().stream()
-        .anyMatch(text -> text.contains(StoredText.AWAITS_SETUP))) {
+    } else if (status.warnings().stream().anyMatch(StoredText::awaitsSetup)) {
       return Optional.of(
           new Diagnosis(
               "The nodes wait for the cluster to be set up", null, "Run pk cluster setup"));
@@ -150,12 +153,12 @@ record StatusDiagnosis(ClusterStatus status) {
     String name = node.name();
     String waitsFor = node.details().waitsFor();
     if (waitsFor != null) {
-      boolean asked =
-          waitsFor.equals(StoredText.DISABLED) || waitsFor.startsWith(StoredText.STOPPED_BY);
       return new Diagnosis(
           "The JVM of %s runs, but %s".formatted(name, waitsFor),
           null,
-          asked ? "Run pk cluster start " + toStart : "See the log of " + name);
+          StoredText.isKeptOut(waitsFor)
+              ? "Run pk cluster start " + toStart
+              : "See the log of " + name);
     }
     Instant since = node.details().awaySince();
     return new Diagnosis(
@@ -187,12 +190,9 @@ record StatusDiagnosis(ClusterStatus status) {
             : "%s has %s of %s instances %s".formatted(id, count.active(), count.wanted(), state);
     String remedy = Objects.requireNonNullElse(count.remedy(), LOOK);
     return new Diagnosis(
-        Objects.requireNonNullElse(count.cause(), cause),
-        null,
-        capitalized(remedy.replaceFirst("pk resource explain$", "$0 " + id)));
+        Objects.requireNonNullElse(count.cause(), cause), null, capitalized(remedy));
   }
 
-  /** A cleanup that names a job would also drop its open due times. */
   private Diagnosis failed(FailedOperation one) {
     boolean over =
         !status.maintenanceMode()
@@ -208,12 +208,12 @@ record StatusDiagnosis(ClusterStatus status) {
                     ? one.resource() + "'s " + one.operation().name().toLowerCase(Locale.ROOT)
                     : one.resource(),
                 one.node(),
-                one.reason().replaceFirst("\\.$", "")),
+                UserText.clause(one.reason())),
         null,
         FailureBan.follows(one.reason(), one.failcount())
-            ? "Correct the cause; the ban from %s ends five minutes after the failure, or when you run pk resource refresh %s"
-                .formatted(one.node(), resource(one))
-            : "Correct the cause, and run pk resource refresh " + resource(one));
+            ? "Correct the cause; the ban from %s ends five minutes after the failure, or when you run %s"
+                .formatted(one.node(), one.clearedBy())
+            : "Correct the cause, and run " + one.clearedBy());
   }
 
   private static String resource(FailedOperation failure) {
@@ -230,9 +230,7 @@ record StatusDiagnosis(ClusterStatus status) {
   private static Diagnosis sentences(String cause, String remedy) {
     // Names keep their case.
     return new Diagnosis(
-        PLAIN_START.matcher(cause).matches() ? capitalized(cause) : cause,
-        null,
-        capitalized(remedy));
+        StoredText.beginsPlainly(cause) ? capitalized(cause) : cause, null, capitalized(remedy));
   }
 
   private static String capitalized(String text) {

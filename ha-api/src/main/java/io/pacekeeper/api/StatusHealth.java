@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives the health of a cluster from its status.
@@ -34,20 +35,38 @@ import java.util.stream.Stream;
  * </ul>
  *
  * @param health the health
- * @param problems the reasons why the cluster is not healthy, worst first
+ * @param details the reasons why the cluster is not healthy, worst first
  */
-record StatusHealth(Health health, List<String> problems) {
+record StatusHealth(Health health, List<Problem> details) {
   private static final int NAMED = 5;
 
+  /** A reason why the cluster is not healthy, and what to do about it if that is known. */
+  record Problem(String cause, @Nullable String remedy) {
+    Problem(String cause) {
+      this(cause, null);
+    }
+
+    String text() {
+      return remedy == null ? cause : cause + ": " + remedy;
+    }
+  }
+
+  List<String> problems() {
+    return details.stream().map(Problem::text).toList();
+  }
+
   static StatusHealth of(ClusterStatus status) {
-    List<String> failed = new ArrayList<>();
-    List<String> degraded = new ArrayList<>();
+    List<Problem> failed = new ArrayList<>();
+    List<Problem> degraded = new ArrayList<>();
     Dc dc = status.dc();
-    if (status.warningDetails().stream().anyMatch(one -> one.kind() == Warning.Kind.ELECTION)) {
-      degraded.add("a DC is being elected");
-    } else if (dc == null || !dc.member()) {
-      StatusDiagnosis.obstacle(status).ifPresent(failed::add);
-      failed.add("there is no DC");
+    boolean electing =
+        status.warningDetails().stream().anyMatch(one -> one.kind() == Warning.Kind.ELECTION);
+    boolean undecided = !electing && (dc == null || !dc.member());
+    if (electing) {
+      degraded.add(new Problem("a DC is being elected"));
+    } else if (undecided) {
+      StatusDiagnosis.obstacle(status).map(Problem::new).ifPresent(failed::add);
+      failed.add(new Problem("there is no DC"));
     }
     List<InstanceCount> down = new ArrayList<>();
     List<InstanceCount> reduced = new ArrayList<>();
@@ -58,7 +77,7 @@ record StatusHealth(Health health, List<String> problems) {
     Set<String> idle = idle(status);
     Set<String> onTheWay = new LinkedHashSet<>();
     Set<String> withoutInstance = new HashSet<>();
-    for (InstanceCount count : status.instances()) {
+    for (InstanceCount count : advised(status, undecided)) {
       if (count.missing() == 0 || withoutInstance.contains(count.resource())) {
         continue;
       }
@@ -94,19 +113,19 @@ record StatusHealth(Health health, List<String> problems) {
     addMissing(kept, "known to be ", degraded);
     for (LeavingNode leaving : LeavingNode.of(status).stream().limit(NAMED).toList()) {
       if (onTheWay.removeAll(Set.copyOf(leaving.stopping()))) {
-        degraded.add(leaving.problem());
+        degraded.add(new Problem(leaving.problem()));
       }
     }
     if (!onTheWay.isEmpty()) {
-      degraded.add(subject(List.copyOf(onTheWay)) + " being started or stopped");
+      degraded.add(new Problem(subject(List.copyOf(onTheWay)) + " being started or stopped"));
     }
     addNodes(status.nodes(), degraded);
     add(status.failures().size(), "failed action", degraded);
     // A health check shows only the problems, and nothing else in it hints at this one.
-    List<String> unprotected =
+    List<Problem> unprotected =
         status.warningDetails().stream()
             .filter(one -> one.kind() == Warning.Kind.NO_STANDBY)
-            .map(Warning::text)
+            .map(one -> new Problem(one.text()))
             .limit(NAMED)
             .toList();
     degraded.addAll(unprotected);
@@ -118,30 +137,51 @@ record StatusHealth(Health health, List<String> problems) {
     add((int) warnings - unprotected.size(), "warning", degraded);
     Health health =
         !failed.isEmpty() ? Health.FAILED : degraded.isEmpty() ? Health.HEALTHY : Health.DEGRADED;
-    List<String> problems = new ArrayList<>(failed);
+    List<Problem> problems = new ArrayList<>(failed);
     problems.addAll(degraded);
     return new StatusHealth(health, List.copyOf(problems));
   }
 
+  /**
+   * Returns the counts with the remedies that the diagnosis would give. Without a DC, no remedy for
+   * a single resource helps. Otherwise a warning that holds a resource back comes first.
+   */
+  private static List<InstanceCount> advised(ClusterStatus status, boolean undecided) {
+    Map<String, Warning> holding = new HashMap<>();
+    status.warningDetails().stream()
+        .filter(one -> StatusDiagnosis.holdsBack(one) && one.remedy() != null)
+        .forEach(one -> one.heldBack().forEach(id -> holding.putIfAbsent(id, one)));
+    List<InstanceCount> counts = new ArrayList<>(status.instances());
+    counts.replaceAll(count -> {
+      Warning warning = holding.get(count.resource());
+      if (undecided) {
+        return count.because(null, null);
+      }
+      return warning == null ? count : count.because(warning.cause(), warning.remedy());
+    });
+    return counts;
+  }
+
   /** Names the first nodes with each problem, and counts the others. */
-  private static void addNodes(List<NodeStatus> nodes, List<String> problems) {
+  private static void addNodes(List<NodeStatus> nodes, List<Problem> problems) {
     Map<String, Integer> counts = new LinkedHashMap<>();
     for (NodeStatus node : nodes) {
       String state = StatusText.word(node.membership());
       if (node.membership() != Membership.ONLINE && counts.merge(state, 1, Integer::sum) <= NAMED) {
-        problems.add(node.name() + " is " + state);
+        problems.add(new Problem(node.name() + " is " + state));
       }
       NodeHealth told = node.details().health();
       if (told != null
           && told.color() == Color.RED
           && counts.merge("RED", 1, Integer::sum) <= NAMED) {
-        problems.add("the health of " + node.name() + " is RED");
+        problems.add(new Problem("the health of " + node.name() + " is RED"));
       }
     }
     counts.forEach((state, all) -> {
       int more = all - NAMED;
       if (more > 0) {
-        problems.add(more + (more == 1 ? " more node is " : " more nodes are ") + state);
+        problems.add(
+            new Problem(more + (more == 1 ? " more node is " : " more nodes are ") + state));
       }
     });
   }
@@ -198,29 +238,35 @@ record StatusHealth(Health health, List<String> problems) {
         .map(ResourceStatus::id);
   }
 
-  /** Resources without any instance share a problem if they share the remedy. */
-  private static void addMissing(List<InstanceCount> counts, String doubt, List<String> problems) {
-    Map<String, List<String>> absent = new LinkedHashMap<>();
-    List<String> incomplete = new ArrayList<>();
+  /**
+   * Resources without any instance share a problem if they share the remedy. Those whose cause is
+   * not known share one too, with the remedy of the first.
+   */
+  private static void addMissing(List<InstanceCount> counts, String doubt, List<Problem> problems) {
+    Map<Problem, List<InstanceCount>> absent = new LinkedHashMap<>();
+    List<Problem> incomplete = new ArrayList<>();
     for (InstanceCount count : counts) {
-      String rest =
-          doubt
-              + (count.promoted() ? "promoted" : "active")
-              + (count.remedy() == null ? "" : ": " + count.remedy());
+      String state = doubt + (count.promoted() ? "promoted" : "active");
       if (count.active() == 0) {
-        absent.computeIfAbsent(rest, any -> new ArrayList<>()).add(count.resource());
+        Problem shared = new Problem(state, count.cause() == null ? null : count.remedy());
+        absent.computeIfAbsent(shared, any -> new ArrayList<>()).add(count);
       } else {
         incomplete.add(
-            "%s has %s of %s instances %s"
-                .formatted(count.resource(), count.active(), count.wanted(), rest));
+            new Problem(
+                "%s has %s of %s instances %s"
+                    .formatted(count.resource(), count.active(), count.wanted(), state),
+                count.remedy()));
       }
     }
-    List<String> all = new ArrayList<>();
-    absent.forEach((rest, names) -> all.add(subject(names) + " not " + rest));
+    List<Problem> all = new ArrayList<>();
+    absent.forEach((shared, alike) -> {
+      String names = subject(alike.stream().map(InstanceCount::resource).toList());
+      all.add(new Problem(names + " not " + shared.cause(), alike.getFirst().remedy()));
+    });
     all.addAll(incomplete);
     problems.addAll(all.subList(0, Math.min(NAMED, all.size())));
     if (all.size() > NAMED) {
-      problems.add("more resources lack instances");
+      problems.add(new Problem("more resources lack instances"));
     }
   }
 
@@ -235,9 +281,9 @@ record StatusHealth(Health health, List<String> problems) {
     return first + (names.size() > NAMED ? " and " + (names.size() - NAMED) + " more" : "");
   }
 
-  private static void add(int count, String what, List<String> problems) {
+  private static void add(int count, String what, List<Problem> problems) {
     if (count > 0) {
-      problems.add(StatusText.count(count, what));
+      problems.add(new Problem(StatusText.count(count, what)));
     }
   }
 }

@@ -104,11 +104,7 @@ final class StatusText {
     }
     item(count(status.nodes().size(), "node") + " configured");
     item(count(status.resourcesConfigured(), "resource") + " configured");
-    List<String> problems = status.problems();
-    item(
-        "Health: "
-            + status.health().name().toLowerCase(Locale.ROOT)
-            + (problems.isEmpty() ? "" : " (" + String.join("; ", problems) + ")"));
+    text.append(HealthText.of(StatusHealth.of(status)));
     if (status.maintenanceMode()) {
       text.append("\n  *** The cluster is in maintenance: no resource is started or stopped")
           .append(claims("; wanted by", status.maintenanceClaims()))

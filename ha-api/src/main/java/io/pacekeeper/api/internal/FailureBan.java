@@ -15,8 +15,7 @@ public final class FailureBan {
 
   /** Returns whether a failure with this reason and failure count causes such a ban. */
   public static boolean follows(String reason, int failcount) {
-    return failcount >= Score.INFINITY
-        && (reason.contains(StoredText.FAILURES_HERE) || reason.contains(StoredText.HANGS_HERE));
+    return failcount >= Score.INFINITY && StoredText.announcesBan(reason);
   }
 
   /**

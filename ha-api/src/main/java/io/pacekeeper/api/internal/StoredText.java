@@ -1,6 +1,7 @@
 package io.pacekeeper.api.internal;
 
 import io.pacekeeper.api.Operation;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,7 +54,36 @@ public final class StoredText {
   /** Why a node is not guarded whose container ends with its JVM. */
   public static final String PLAIN_CONTAINER = "its container has no pk-guard";
 
+  private static final Pattern PLAIN_START = Pattern.compile("(the|no|nothing|it|there|more) .*");
+
   private StoredText() {}
+
+  /** Returns whether a JVM that waits for this has been kept from joining by an administrator. */
+  public static boolean isKeptOut(String waitsFor) {
+    return waitsFor.equals(DISABLED) || waitsFor.startsWith(STOPPED_BY);
+  }
+
+  /** Returns whether a warning quotes a JVM that waits for its cluster to be set up. */
+  public static boolean awaitsSetup(String warning) {
+    return warning.contains(AWAITS_SETUP);
+  }
+
+  /** Returns whether a member's notice says that it waits after a failover of the database. */
+  public static boolean awaitsOthers(String notice) {
+    return notice.startsWith(AWAITS_OTHERS);
+  }
+
+  /** Returns whether the reason of a failure is one that bans a service for a while. */
+  public static boolean announcesBan(String reason) {
+    return reason.contains(FAILURES_HERE) || reason.contains(HANGS_HERE);
+  }
+
+  /**
+   * Returns whether a warning begins with a plain word, and not with a name that keeps its case.
+   */
+  public static boolean beginsPlainly(String warning) {
+    return PLAIN_START.matcher(warning).matches();
+  }
 
   /** Returns whether a node is not guarded because it was set up so, and not because of a fault. */
   public static boolean isUnguardedByChoice(@Nullable String unguarded) {
@@ -65,14 +95,14 @@ public final class StoredText {
     return "ban of " + resource + " from " + node;
   }
 
-  /** Returns the text of the history entry for putting a node in standby. */
-  public static String standby(String node) {
-    return "standby of " + node;
-  }
-
   /** Returns how the warning of a job begins whose start waits for an earlier run to end. */
   public static String awaitsRun(String job) {
     return "job " + job + " waits to start on ";
+  }
+
+  /** Returns whether a warning says that the start of this job waits for an earlier run. */
+  public static boolean awaitsRun(String warning, String job) {
+    return warning.startsWith(awaitsRun(job));
   }
 
   /**

@@ -32,6 +32,11 @@ public final class UserText {
     return line(text, Integer.MAX_VALUE);
   }
 
+  /** Returns a foreign message without its full stop, to be quoted inside a sentence. */
+  public static String clause(String message) {
+    return message.endsWith(".") ? message.substring(0, message.length() - 1) : message;
+  }
+
   /** Like {@link #line(String)}, with at most so many chars. Dots mark a cut. */
   public static String line(String text, int max) {
     StringBuilder line = new StringBuilder();

@@ -4,10 +4,10 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.HistoryDocument;
+import io.pacekeeper.core.document.MoveEntry;
+import io.pacekeeper.core.document.NotedMove;
 import io.pacekeeper.core.document.ResourceState;
 import java.time.Instant;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  *     is null
  */
 record Arrival(String node, Instant since, @Nullable String from, String reason) {
-  private static final Pattern MOVE =
-      Pattern.compile("\\S+ moves from (\\S+) to \\S+ in transition \\S+: (.*)", Pattern.DOTALL);
-
   /** Returns how an instance came to its node, or null if it runs on no node or on several. */
   static @Nullable Arrival of(DocumentSet documents, Cib cib, String name) {
     Arrival found = null;
@@ -36,10 +33,10 @@ record Arrival(String node, Instant since, @Nullable String from, String reason)
             ActivationReasons.of(documents.get(DocumentKey.HISTORY, HistoryDocument.class))
                 .moves()
                 .getOrDefault(new ActivationReasons.Move(state.token(), name), "");
-        Matcher move = MOVE.matcher(entry);
+        MoveEntry move = MoveEntry.parse(entry);
         found =
-            move.matches()
-                ? new Arrival(node.name(), since, move.group(1), move.group(2))
+            move != null
+                ? new Arrival(node.name(), since, move.from(), move.reason())
                 : new Arrival(node.name(), since, null, "");
       }
     }

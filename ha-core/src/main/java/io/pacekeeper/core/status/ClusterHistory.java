@@ -2,33 +2,33 @@ package io.pacekeeper.core.status;
 
 import io.pacekeeper.core.activations.ActivationLog;
 import io.pacekeeper.core.activations.DepartedNode;
-import io.pacekeeper.core.document.ChangeNote;
-import io.pacekeeper.core.document.ConfigDocument;
-import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
-import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.OperatorAction;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What has happened in a cluster and who changed what, collected from its documents: the history
- * that the DCs write, the notes about changes, and the fencing history and the log of each node.
+ * that the DCs write, the actions of people, and the fencing history and the log of each node.
  *
  * @param events what happened, oldest first
  * @param problems which documents could not be read, a sentence each
+ * @param runs those of the events that are requests for runs of jobs
  */
-public record ClusterHistory(List<Event> events, List<String> problems) {
+public record ClusterHistory(List<Event> events, List<String> problems, Set<Event> runs) {
 
   /**
    * One thing that happened.
@@ -70,22 +70,18 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
   public ClusterHistory {
     events = List.copyOf(events);
     problems = List.copyOf(problems);
+    runs = Set.copyOf(runs);
   }
 
-  /** Returns the history that these documents have. */
-  public static ClusterHistory of(Collection<Stored> documents) {
+  /** Returns the history that these documents have. Timed requests expire until {@code now}. */
+  public static ClusterHistory of(Collection<Stored> documents, Instant now) {
     List<Event> events = new ArrayList<>();
     List<String> problems = new ArrayList<>();
+    Set<Event> runs = addChanges(ActionHistory.of(documents), now, events);
     for (Stored stored : documents) {
       String node = stored.key().node();
       if (stored.document() instanceof HistoryDocument history) {
         history.entries().forEach(entry -> events.add(event(entry)));
-      } else if (stored.document() instanceof ConfigDocument config) {
-        addChanges(config.changes(), "config", null, events);
-      } else if (stored.document() instanceof DirectivesDocument directives) {
-        addChanges(directives.changes(), "directives", null, events);
-      } else if (stored.document() instanceof NodeDocument said) {
-        addChanges(said.changes(), "what is said of " + node, node, events);
       } else if (stored.document() instanceof ReportDocument report) {
         addLeaseStops(node, report.log(), events);
       } else if (stored.problem() != null && hasHistory(stored)) {
@@ -101,7 +97,7 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
       }
     }
     events.sort(Comparator.comparing(Event::at));
-    return new ClusterHistory(events, problems);
+    return new ClusterHistory(events, problems, runs);
   }
 
   /** Returns the deaths and lost leases that only the history has, as those of forgotten nodes. */
@@ -178,14 +174,32 @@ public record ClusterHistory(List<Event> events, List<String> problems) {
         entry.text());
   }
 
-  private static void addChanges(
-      List<ChangeNote> changes, String of, @Nullable String node, List<Event> events) {
-    for (ChangeNote change : changes) {
-      String what = change.what() == null ? "changed " + of : change.what();
-      String where = change.node() == null ? "" : " on " + change.node();
-      String text = what + ", via " + change.via() + where;
-      events.add(new Event(change.at(), "change", change.by(), node, null, 0, text));
+  /** Adds who changed what, and returns those of the events that are requests for runs. */
+  private static Set<Event> addChanges(ActionHistory history, Instant now, List<Event> events) {
+    Set<Event> runs = new HashSet<>();
+    addGap(history.log().goneUntil(), "changes", events);
+    addGap(history.log().runsGoneUntil(), "requests for runs", events);
+    for (ActionHistory.Entry entry : history.entries()) {
+      OperatorAction action = entry.action();
+      events.add(change(action.at(), action.author().by(), entry.node(), ActionText.of(action)));
+      if (action.run()) {
+        runs.add(events.getLast());
+      }
     }
+    for (ActionHistory.Expiry expiry : history.expiries(now)) {
+      events.add(change(expiry.at(), expiry.action().author().by(), null, ActionText.of(expiry)));
+    }
+    return runs;
+  }
+
+  private static void addGap(@Nullable Instant until, String what, List<Event> events) {
+    if (until != null) {
+      events.add(change(until, "-", null, "older " + what + " are no longer all kept"));
+    }
+  }
+
+  private static Event change(Instant at, String by, @Nullable String node, String text) {
+    return new Event(at, "change", by, node, null, 0, text);
   }
 
   /** Adds what was asked for and done to have a node dead, unless a DC has told of it already. */

@@ -28,6 +28,7 @@ import io.pacekeeper.core.protocol.GroupName;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
+import io.pacekeeper.core.scheduler.explain.Findings;
 import io.pacekeeper.core.whatif.PlayedDecision;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -187,7 +188,7 @@ public final class ClusterView {
 
   /** Returns what has happened, as far as the documents tell. */
   public ClusterHistory history() {
-    return ClusterHistory.of(documents.all());
+    return ClusterHistory.of(documents.all(), now);
   }
 
   /** Returns all documents, with their versions. */
@@ -293,12 +294,11 @@ public final class ClusterView {
         cib.resources().containsKey(InstanceName.resource(resource))
             ? new LeadingReasons(documents, groups(), cib, resource, now)
             : null;
-    Explanation why = causes.explain(resource, reasons == null || reasons.isEmpty());
+    Findings why = causes.explain(resource, reasons == null || reasons.isEmpty());
     if (leftAlone.restless().contains(why.resource())) {
       why = LeftAloneExplanation.restless(why, causes.decide(Set.of()).of(resource));
     }
-    String summary = reasons == null ? why.summary() : reasons.before(why.summary());
-    return SaidOnce.of(
-        new Explanation(why.resource(), why.assignedTo(), summary, why.nodes(), why.remedy()));
+    why = SaidOnce.of(why);
+    return reasons == null ? why.toExplanation() : why.toExplanation(reasons.before(why.summary()));
   }
 }

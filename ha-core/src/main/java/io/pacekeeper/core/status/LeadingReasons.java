@@ -13,11 +13,13 @@ import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
+import io.pacekeeper.core.document.NotedMove;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.document.ResourceState;
+import io.pacekeeper.core.policy.explain.Cause;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.explain.ActionReasons;
+import io.pacekeeper.core.scheduler.explain.Summary;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -62,6 +64,10 @@ final class LeadingReasons {
   private final Set<String> avoided = new HashSet<>();
 
   private boolean stopped;
+
+  /** Whether a requested stop keeps the resource from running, whatever the nodes could take. */
+  private final boolean unwanted;
+
   private boolean moved;
 
   LeadingReasons(DocumentSet documents, GroupSettings groups, Cib cib, String name, Instant now) {
@@ -84,6 +90,9 @@ final class LeadingReasons {
       names.addAll(List.of(one, one + "-clone", one + name.substring(id.length())));
     }
 
+    this.unwanted =
+        definition.targetRole() == TargetRole.STOPPED || new RequestedStops(cib).source(id) != null;
+
     addStops();
     addClaims(directives.maintenance(), "put the cluster in maintenance");
     addClaimsOn(directives.resourceMaintenance(), id, "put %s in maintenance", "");
@@ -101,14 +110,14 @@ final class LeadingReasons {
    * Returns these sentences followed by the scheduler's summary. Removes the reasons from the
    * summary that the sentences already give.
    */
-  String before(String summary) {
+  String before(Summary summary) {
     List<String> all =
         new ArrayList<>(sentences.subList(0, Math.min(MAX_SENTENCES, sentences.size())));
     if (sentences.size() > MAX_SENTENCES) {
       all.add("Further reasons: " + (sentences.size() - MAX_SENTENCES) + ".");
     }
-    String rest = stopped ? summary.replace(": " + ActionReasons.STOPPED, "") : summary;
-    all.add(moved ? rest.replaceFirst(": \\S+" + ActionReasons.HIGHER_SCORE, "") : rest);
+    Summary rest = stopped ? summary.without(Cause.Kind.DISABLED) : summary;
+    all.add((moved ? rest.without(Cause.Kind.HIGHER_SCORE) : rest).words() + ".");
     return String.join(" ", all);
   }
 
@@ -244,7 +253,8 @@ final class LeadingReasons {
   private void addClaimsOnNode(NodeState node) {
     NodeDocument settings = settings(node.name());
     boolean there = node.resource(name).phase().isPossiblyActive();
-    if (there || (node.agents().contains(id) && definition.targetRole() != TargetRole.STOPPED)) {
+
+    if (there || (!unwanted && node.agents().contains(id))) {
       Predicate<Claim> bears = claim -> there || mayHaveKeptAway(claim, node.name());
       addClaims(
           settings.maintenance().stream().filter(bears).toList(),
@@ -281,14 +291,7 @@ final class LeadingReasons {
       return;
     }
     String move = "%s moved from %s to %s%s".formatted(name, from, came.node(), at(came.since()));
-    ChangeNote drained =
-        last(
-            settings(from).changes(),
-            note -> StoredText.standby(from).equals(note.what()) && came.mayFollow(note.at()));
-    add(
-        drained != null && came.reason().equals(from + " is in standby")
-            ? move + ", because " + drained.by() + " had " + standby(from)
-            : move + ". The reason then: " + came.reason());
+    add(move + ". The reason then: " + came.reason());
   }
 
   private NodeDocument settings(String node) {

@@ -13,8 +13,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +32,9 @@ final class LeaseAges {
   private final LeaseTimes times;
   private final SortedMap<String, Freshness> stale = new TreeMap<>();
 
+  /** The nodes that hold a lease whose age is known. */
+  private final Set<String> held = new HashSet<>();
+
   /** The members whose leases are too old only because they may not renew them yet. */
   private final SortedMap<String, MemberDocument> waiting = new TreeMap<>();
 
@@ -40,6 +45,9 @@ final class LeaseAges {
       Instant written = times.written().get(stored.key().node());
       if (now != null && written != null && stored.document() instanceof LeaseDocument lease) {
         stale.put(stored.key().node(), Freshness.of(lease, Duration.between(written, now)));
+        if (lease.state() == LeaseDocument.State.HELD) {
+          held.add(stored.key().node());
+        }
       }
     }
     stale.values().removeIf(Freshness.FRESH::equals);
@@ -61,7 +69,7 @@ final class LeaseAges {
     String notice = member.notice();
     Duration age = age(node).orElseThrow();
     return notice != null
-        && notice.startsWith(StoredText.AWAITS_OTHERS)
+        && StoredText.awaitsOthers(notice)
         && documents.stream()
             .anyMatch(one ->
                 one.document() instanceof LeaseDocument lease
@@ -104,6 +112,15 @@ final class LeaseAges {
   @Nullable Instant lastWrite(String node) {
     Instant written = times.written().get(node);
     return written == null ? null : written.truncatedTo(ChronoUnit.SECONDS);
+  }
+
+  /**
+   * Returns since when a node that is no member has been away, or null if that is unknown. A
+   * renewal that is not overdue does not tell: after an outage, a node renews its lease just before
+   * it becomes a member again.
+   */
+  @Nullable Instant awaySince(String node) {
+    return held.contains(node) && !stale.containsKey(node) ? null : lastWrite(node);
   }
 
   void addTo(Warnings warnings) {

@@ -4,7 +4,11 @@ import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
+import io.pacekeeper.core.policy.explain.Remedy;
+import io.pacekeeper.core.policy.explain.Verdict;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.explain.Findings;
+import io.pacekeeper.core.scheduler.explain.Summary;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -51,37 +55,41 @@ final class LeftAloneExplanation {
    * @param left the explanation of the resource as one that is left alone
    * @param free the explanation of the same resource, if the DC did not leave it alone
    */
-  static Explanation restless(Explanation left, Explanation free) {
+  static Findings restless(Findings left, Findings free) {
     String resource = left.resource();
     String here = left.assignedTo();
     if (here == null) {
       return left;
     }
-    List<NodeCase> nodes = new ArrayList<>();
-    for (NodeCase node : left.nodes()) {
-      NodeCase scored = free.node(node.node());
+    List<Verdict> nodes = new ArrayList<>();
+    for (Verdict node : left.nodes()) {
+      Verdict scored =
+          free.nodes().stream()
+              .filter(one -> one.node().equals(node.node()))
+              .findFirst()
+              .orElse(node);
       nodes.add(
-          scored == null
-              ? node
-              : new NodeCase(
-                  node.node(),
-                  scored.terms(),
-                  scored.score(),
-                  node.verdict(),
-                  null,
-                  scored.promotion()));
+          new Verdict(
+              node.node(),
+              scored.terms(),
+              scored.score(),
+              node.outcome(),
+              List.of(),
+              scored.promotion()));
     }
     String there = free.assignedTo();
-    return new Explanation(
+    return new Findings(
         resource,
         here,
-        "%s is left on %s, because it moved or restarted again and again although nothing had failed or changed%s."
-            .formatted(
-                resource,
-                here,
-                there == null || there.equals(here) ? "" : "; it would move to " + there),
+        new Summary(
+            "%s is left on %s, because it moved or restarted again and again although nothing had failed or changed%s"
+                .formatted(
+                    resource,
+                    here,
+                    there == null || there.equals(here) ? "" : "; it would move to " + there)),
         nodes,
-        "give %s a higher stickiness, or change its constraints; the DC also moves it again after any other change of the configuration, after a failure, and when a node comes or goes"
-            .formatted(resource));
+        new Remedy.Text(
+            "give %s a higher stickiness, or change its constraints; the DC also moves it again after any other change of the configuration, after a failure, and when a node comes or goes"
+                .formatted(resource)));
   }
 }

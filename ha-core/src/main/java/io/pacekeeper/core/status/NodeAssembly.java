@@ -77,7 +77,7 @@ record NodeAssembly(
         placement.capacity(state),
         member == null || member.peer() == null ? null : witnesses(name),
         membership == Membership.UNCLEAN || membership == Membership.OFFLINE
-            ? ages.lastWrite(name)
+            ? ages.awaySince(name)
             : null,
         member == null ? null : NodeCoverage.of(name, member, documents));
   }

@@ -3,13 +3,13 @@ package io.pacekeeper.core.status;
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import io.pacekeeper.api.ClonePolicy;
-import io.pacekeeper.api.Explanation;
-import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.internal.StoredText;
+import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.FailureTimeout;
@@ -29,11 +29,15 @@ import io.pacekeeper.core.document.Failure;
 import io.pacekeeper.core.document.Problem;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.policy.explain.Cause;
-import io.pacekeeper.core.policy.explain.NodeCases;
+import io.pacekeeper.core.policy.explain.Remedy;
+import io.pacekeeper.core.policy.explain.Verdict;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.explain.Explanations;
+import io.pacekeeper.core.scheduler.explain.Findings;
+import io.pacekeeper.core.scheduler.explain.Summary;
 import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -48,6 +52,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -71,11 +76,12 @@ final class OutageCauses {
   private static final int MAX_EXPLAINED = 10;
 
   private static final int MAX_OBSTACLES = 3;
-  private static final String CANNOT = "cannot run it: ";
+  private static final Remedy LOOK =
+      new Remedy.Text("if that lasts, see pk history, and the logs of the nodes");
 
   final MoveAdvice moves;
 
-  /** The warning for each resource that waits for a last primary's node, by resource id. */
+  /** The warning for each resource that waits for a better instance, by resource id. */
   final Map<String, Problem> waits;
 
   /** The one decision behind all explanations. It is made on first use. */
@@ -90,6 +96,37 @@ final class OutageCauses {
   private final Map<InstanceCount, InstanceCount> roots = new HashMap<>();
 
   private record Failed(NodeState node, ResourceState state, Failure failure) {}
+
+  /** What keeps a resource off one node, and all that has to change there. */
+  private record Obstacle(List<Cause> causes, List<Remedy> remedies) {}
+
+  /**
+   * Why instances are missing.
+   *
+   * @param lead the main clause
+   * @param source where that clause comes from
+   * @param obstacles the nodes with each obstacle, by its words
+   */
+  private record Outage(
+      String lead, Source source, Map<String, List<String>> obstacles, Remedy remedy) {
+    enum Source {
+      /** The clause says only how many instances there are. */
+      COUNT,
+      /** The clause is the scheduler's summary. */
+      SUMMARY,
+      /** The clause names a failure or a wait, which the summary does not. */
+      DOCUMENTS
+    }
+
+    static Outage of(Problem warning) {
+      Remedy remedy = warning.remedy() == null ? LOOK : new Remedy.Text(warning.remedy());
+      return new Outage(warning.cause(), Source.DOCUMENTS, Map.of(), remedy);
+    }
+
+    String words() {
+      return lead + listed(obstacles);
+    }
+  }
 
   OutageCauses(
       DocumentSet documents,
@@ -124,7 +161,7 @@ final class OutageCauses {
 
   /** Returns the counts with their remedies. The resources that are down get their causes first. */
   List<InstanceCount> explain(List<InstanceCount> counts, Predicate<String> isIdle) {
-    Map<InstanceCount, Cause> causes = new HashMap<>();
+    Map<InstanceCount, Outage> causes = new HashMap<>();
     try {
       counts.stream()
           .filter(count -> count.missing() > count.changing())
@@ -139,10 +176,12 @@ final class OutageCauses {
     }
     List<InstanceCount> explained = new ArrayList<>(counts);
     explained.replaceAll(count -> {
-      Cause cause = causes.get(roots.get(count));
+      Outage cause = causes.get(roots.get(count));
       return cause != null
-          ? count.because(cause.words(), cause.remedy())
-          : count.missing() > 0 ? count.because(null, "see pk resource explain") : count;
+          ? count.because(cause.words(), cause.remedy().words())
+          : count.missing() > 0
+              ? count.because(null, "see pk resource explain " + count.resource())
+              : count;
     });
     return explained;
   }
@@ -152,22 +191,66 @@ final class OutageCauses {
    *
    * @param listsObstacles whether the summary should repeat why each node cannot run the resource
    */
-  Explanation explain(String name, boolean listsObstacles) {
-    Explanation why = decision.get().of(name);
+  Findings explain(String name, boolean listsObstacles) {
+    Findings why = decision.get().of(name);
     String id = InstanceName.resource(name);
     InstanceCount count =
         lacking.getOrDefault(Act.reaching(id, false), lacking.get(Act.reaching(id, true)));
     if (count == null || (!name.equals(id) && why.assignedTo() != null)) {
-      return new Explanation(
-          name, why.assignedTo(), why.summary(), why.nodes(), withCommand(id, why.remedy()));
+      String needed = stoppedNeed(id, why);
+      if (needed != null) {
+        // No change to a node helps until that resource may run.
+        return why.withNodes(
+                why.nodes().stream().map(node -> node.withRemedies(List.of())).toList())
+            .withRemedy(toLetRun(needed).map(this::withCommand));
+      }
+      Remedy remedy = why.remedy();
+      return remedy == null ? why : why.withRemedy(completed(id, remedy));
     }
-    Cause cause = cause(root(count));
-    String summary = why.summary();
-    boolean onlyObstacles = cause.words().startsWith(headline(count) + "; on ");
-    if (!summary.startsWith(cause.words()) && (listsObstacles || !onlyObstacles)) {
-      summary += " " + cause.words() + ".";
+    InstanceCount root = root(count);
+    Outage cause = cause(root);
+    boolean repeats =
+        switch (cause.source()) {
+          case SUMMARY -> cause.obstacles().isEmpty() && subject(root).equals(name);
+          case COUNT -> !cause.obstacles().isEmpty() && root.equals(count) && !listsObstacles;
+          case DOCUMENTS -> false;
+        };
+    Summary summary = repeats ? why.summary() : why.summary().and(cause.words());
+    return why.withSummary(summary).withRemedy(cause.remedy());
+  }
+
+  /** Returns another resource whose requested stop keeps this one from running, or null. */
+  private @Nullable String stoppedNeed(String id, Findings why) {
+    ResourceDefinition own = cib.resources().get(id);
+    boolean active =
+        cib.nodes().values().stream()
+            .flatMap(node -> node.instances(id))
+            .anyMatch(state -> state.phase().isPossiblyActive());
+    if (own == null
+        || own.targetRole() == TargetRole.STOPPED
+        || decision.get().isLeftAlone(id)
+        || (active && why.assignedTo() != null)) {
+      return null;
     }
-    return new Explanation(name, why.assignedTo(), summary, why.nodes(), cause.remedy());
+    String needed = new RequestedStops(cib).source(id);
+    // A restart ends its own request.
+    return needed == null
+            || needed.equals(id)
+            || GroupSettings.of(config).claims(directives.stopped(), needed).stream()
+                .anyMatch(Claim::isOfRestart)
+        ? null
+        : needed;
+  }
+
+  /** Returns what ends the requested stop or demotion of a resource. */
+  private Remedy toLetRun(String id) {
+    if (Objects.requireNonNull(cib.resources().get(id)).targetRole() == TargetRole.STOPPED) {
+      return new Remedy.Enable(id);
+    }
+    Remedy own = decision.get().of(id).remedy();
+    return own == null
+        ? new Remedy.Text("let %s be promoted: see pk resource explain %1$s".formatted(id))
+        : Remedy.joined(": ", List.of(new Remedy.Text("let " + id + " run"), own));
   }
 
   /** Returns what a count waits for in the end, or the count itself. */
@@ -203,39 +286,51 @@ final class OutageCauses {
         .map(lacking::get);
   }
 
-  private Cause cause(InstanceCount count) {
+  private Outage cause(InstanceCount count) {
     String id = count.resource();
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    if (term != null && term.restored() != null && !term.hold().isZero()) {
+      // The nodes look lost after a restore, although they may be running.
+      return Outage.of(term.restored().warning(now));
+    }
     Problem wait = waits.get(id);
     if (wait != null
         && (count.promoted() || !Objects.requireNonNull(cib.resources().get(id)).isPromotable())) {
-      return new Cause(wait.cause(), wait.remedy());
+      return Outage.of(wait);
     }
-    Explanation why = decision.get().of(subject(count));
+    Findings why = decision.get().of(subject(count));
     boolean leftAlone = decision.get().isLeftAlone(id);
     List<Failed> failures = failures(id);
     failures.removeIf(one -> leftAlone && one.state().phase() != Phase.FAILED);
     Map<String, List<String>> obstacles = new LinkedHashMap<>();
-    List<String> remedies = new ArrayList<>();
+    List<Remedy> remedies = new ArrayList<>();
     int offline = 0;
-    for (NodeCase node : why.nodes()) {
-      Cause obstacle = obstacle(node, count.promoted());
-      if (obstacle != null && obstacle.words().startsWith("banned (")) {
+    for (Verdict node : why.nodes()) {
+      Obstacle obstacle = obstacle(node, count.promoted());
+      if (obstacle == null) {
+        continue;
+      }
+      if (obstacle.causes().getFirst().kind() == Cause.Kind.BAN) {
         failures.removeIf(one -> one.node().name().equals(node.node()));
       }
       // The failure speaks for its node, unless that node has further obstacles.
-      if (obstacle != null
-          && (obstacle.words().contains("; ")
-              || failures.stream().noneMatch(one -> one.node().name().equals(node.node())))) {
-        obstacles.computeIfAbsent(obstacle.words(), any -> new ArrayList<>()).add(node.node());
-        if (obstacle.remedy() != null) {
+      boolean several = obstacle.causes().size() > 1;
+      if (several || failures.stream().noneMatch(one -> one.node().name().equals(node.node()))) {
+        obstacles
+            .computeIfAbsent(Cause.list(obstacle.causes()), any -> new ArrayList<>())
+            .add(node.node());
+        if (!obstacle.remedies().isEmpty()) {
           // If a node could run the resource but is offline, list that node's remedy first.
-          boolean onlyOffline = isOffline(node.node()) && !obstacle.words().contains("; ");
-          remedies.add(onlyOffline ? offline++ : remedies.size(), obstacle.remedy());
+          boolean onlyOffline = isOffline(node.node()) && !several;
+          remedies.add(onlyOffline ? offline++ : remedies.size(), Remedy.all(obstacle.remedies()));
         }
       }
     }
     String words = headline(count);
-    String remedy = why.remedy() == null ? NodeCases.oneOf(remedies) : why.remedy();
+    Outage.Source source = Outage.Source.COUNT;
+    Remedy known =
+        why.remedy() != null || remedies.isEmpty() ? why.remedy() : Remedy.oneOf(remedies);
+    Remedy remedy = Objects.requireNonNullElse(known, LOOK);
     if (!failures.isEmpty()) {
       Failed last = Collections.max(failures, Comparator.comparing(one -> one.failure().at()));
       Operation failed = last.failure().operation();
@@ -246,20 +341,28 @@ final class OutageCauses {
                       ? "its " + failed.name().toLowerCase(Locale.ROOT)
                       : "it",
                   last.node().name(),
-                  last.failure().reason().replaceFirst("\\.$", ""));
-      String first = leftAlone ? "remove the cause, and " + remedy : afterFailure(id, last.state());
-      remedies.removeIf(first::contains);
-      remedy = first + (remedies.isEmpty() ? "" : "; or " + NodeCases.oneOf(remedies));
+                  UserText.clause(last.failure().reason()));
+      source = Outage.Source.DOCUMENTS;
+      Remedy first =
+          leftAlone ? Remedy.after("remove the cause", remedy) : afterFailure(id, last.state());
+      remedies.removeIf(first::includes);
+      remedy =
+          remedies.isEmpty()
+              ? first
+              : Remedy.joined("; or ", List.of(first, Remedy.oneOf(remedies)));
     } else if (obstacles.isEmpty()
-        ? leftAlone || !remedy.isEmpty()
+        ? leftAlone || known != null
         : why.assignedTo() != null && count.active() == 0 && !count.promoted()) {
-      words = why.summary().replaceFirst("\\.$", "");
+      words = why.summary().words();
+      source = Outage.Source.SUMMARY;
     }
     Optional<MoveAdvice.Advice> move = leftAlone ? Optional.empty() : moves.forService(id);
     if (move.isPresent()) {
-      return new Cause(words, "it %s, so %s".formatted(move.get().obstacle(), move.get().remedy()));
+      String advice = "it %s, so %s".formatted(move.get().obstacle(), move.get().remedy());
+      return new Outage(words, source, Map.of(), new Remedy.Text(advice));
     }
-    return new Cause(words + listed(obstacles), withCommand(id, lackOfNodes(count).orElse(remedy)));
+    remedy = lackOfNodes(count).<Remedy>map(Remedy.Text::new).orElse(remedy);
+    return new Outage(words, source, obstacles, completed(id, remedy));
   }
 
   private boolean isOffline(String name) {
@@ -298,13 +401,13 @@ final class OutageCauses {
   }
 
   /** Returns why a node does not run or promote a resource although it is needed, or null. */
-  private static @Nullable Cause obstacle(NodeCase node, boolean promoted) {
-    Explanation.Promotion promotion = promoted ? node.promotion() : null;
-    if (promotion != null && promotion.score() < 0 && promotion.obstacle() != null) {
-      return new Cause(promotion.obstacle(), promotion.remedy());
+  private static @Nullable Obstacle obstacle(Verdict node, boolean promoted) {
+    Verdict.Promotion promotion = promoted ? node.promotion() : null;
+    if (promotion != null && promotion.score() < 0 && !promotion.obstacles().isEmpty()) {
+      return new Obstacle(promotion.obstacles(), promotion.remedies());
     }
-    return node.verdict().startsWith(CANNOT)
-        ? new Cause(node.verdict().substring(CANNOT.length()), node.remedy())
+    return node.outcome() instanceof Verdict.Excluded excluded
+        ? new Obstacle(excluded.causes(), node.remedies())
         : null;
   }
 
@@ -343,18 +446,18 @@ final class OutageCauses {
     return failures;
   }
 
-  private static String afterFailure(String id, ResourceState state) {
+  private Remedy afterFailure(String id, ResourceState state) {
     if (state.pausesAfterDeath()) {
       return CrashedStart.advice(id);
     } else if (state.phase() == Phase.STARTED && state.unproven()) {
-      return "if the cause of the failure is gone, wait a minute; otherwise remove it";
+      return new Remedy.Text(
+          "if the cause of the failure is gone, wait a minute; otherwise remove it");
     }
-    return "remove the cause of the failure, and "
-        + (state.retry() != null
-                || state.phase() == Phase.STARTING
-                || state.phase() == Phase.STOPPING
-            ? "the cluster tries again by itself"
-            : ReportedResources.refreshing(id));
+    return Remedy.after(
+        "remove the cause of the failure",
+        state.retry() != null || state.phase() == Phase.STARTING || state.phase() == Phase.STOPPING
+            ? new Remedy.Text("the cluster tries again by itself")
+            : ReportedResources.cleanup(id, cib.resources().get(id)));
   }
 
   /** Returns the remedy if the nodes that could run a resource are gone, or are too few. */
@@ -381,26 +484,32 @@ final class OutageCauses {
             : "add nodes, or lower its clone-max");
   }
 
-  /** Completes a remedy. The scheduler does not know whether a hold has begun a maintenance. */
-  private @Nullable String withCommand(String id, @Nullable String remedy) {
-    if (remedy == null) {
-      return null;
-    } else if (remedy.isEmpty()) {
-      return "if that lasts, see pk history, and the logs of the nodes";
-    } else if (remedy.endsWith(ReportedResources.END_MAINTENANCE)) {
-      Stream<Claim> holds = Claim.holding(directives.maintenance(), now).stream();
-      return remedy + " with " + MaintenanceWarning.commands(config, holds);
-    }
-    GroupSettings groups = GroupSettings.of(config);
-    // If an operator has disabled the resource, do not advise changing its target-role, because
-    // that would not end the operator's request.
-    String enabling =
-        Claim.anyHolds(groups.claims(directives.stopped(), id), now)
-            ? remedy.replace(", or set its target-role to Started", " --everybody")
-            : remedy;
-    return Claim.anyHolds(groups.claims(directives.resourceMaintenance(), id), now)
-        ? enabling
-        : enabling.replaceFirst(
-            "resource unmaintenance (\\S+) --everybody", "resource meta $1 maintenance=false");
+  /** Returns a remedy with what only the status knows: who has asked for what, and of agents. */
+  private Remedy completed(String id, Remedy remedy) {
+    String recovery = CrashedPrimary.remedy(cib, id);
+    return recovery == null ? remedy.map(this::withCommand) : new Remedy.Text(recovery);
+  }
+
+  /**
+   * Returns the command for a step of a remedy. The scheduler does not know whether an operator's
+   * request or a setting is the cause, and each is ended by another command.
+   */
+  private Remedy withCommand(Remedy step) {
+    return switch (step) {
+      case Remedy.Enable one when isClaimed(directives.stopped(), one.resource()) ->
+          new Remedy.Command("pk resource enable " + one.resource() + " --everybody");
+      case Remedy.EndMaintenance one
+          when !isClaimed(directives.resourceMaintenance(), one.resource()) ->
+          new Remedy.Command("pk resource meta " + one.subject() + " maintenance=false");
+      case Remedy.EndClusterMaintenance one -> {
+        Stream<Claim> holds = Claim.holding(directives.maintenance(), now).stream();
+        yield new Remedy.Text(one.words() + " with " + MaintenanceWarning.commands(config, holds));
+      }
+      default -> step;
+    };
+  }
+
+  private boolean isClaimed(SortedMap<String, List<Claim>> claims, String id) {
+    return Claim.anyHolds(GroupSettings.of(config).claims(claims, id), now);
   }
 }

@@ -86,6 +86,14 @@ final class RequestedStops {
     return sources.get(Act.reaching(resource, false));
   }
 
+  /** Returns the resources that may be kept from starting. */
+  List<String> stopped() {
+    return causes.keySet().stream()
+        .filter(act -> act.equals(Act.reaching(act.resource(), false)))
+        .map(Act::resource)
+        .toList();
+  }
+
   private void spread(List<Act> asked, Cause cause) {
     for (Act one : asked) {
       spread(one, cause);

@@ -1,13 +1,13 @@
 package io.pacekeeper.core.status;
 
-import static io.pacekeeper.core.scheduler.explain.ActionReasons.STOPPED;
-
-import com.google.common.base.Splitter;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import io.pacekeeper.api.Explanation;
-import io.pacekeeper.api.Explanation.NodeCase;
+import io.pacekeeper.core.policy.explain.Cause;
+import io.pacekeeper.core.policy.explain.Remedy;
+import io.pacekeeper.core.policy.explain.Verdict;
+import io.pacekeeper.core.scheduler.explain.Findings;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +17,6 @@ import java.util.Set;
  * repeats a reason that applies everywhere, and its remedy, for every node.
  */
 final class SaidOnce {
-  private static final String AND = ", and ";
 
   private SaidOnce() {}
 
@@ -26,53 +25,48 @@ final class SaidOnce {
    * remedy contains is removed from the lines of all nodes. Any other command stays only in the
    * first line that has it.
    */
-  static Explanation of(Explanation why) {
-    List<NodeCase> cases = why.nodes().stream().map(SaidOnce::withoutStop).toList();
-    Multiset<String> commands = HashMultiset.create();
-    cases.forEach(node -> steps(node).stream().filter(SaidOnce::isCommand).forEach(commands::add));
-    List<String> shared =
-        commands.elementSet().stream().filter(one -> commands.count(one) > 1).sorted().toList();
-    String remedy =
+  static Findings of(Findings why) {
+    List<Verdict> cases = why.nodes().stream().map(SaidOnce::withoutStop).toList();
+    Multiset<Remedy> commands = HashMultiset.create();
+    cases.forEach(
+        node -> node.remedies().stream().filter(Remedy::isCommand).forEach(commands::add));
+    List<Remedy> shared =
+        commands.elementSet().stream()
+            .filter(one -> commands.count(one) > 1)
+            .sorted(Comparator.comparing(Remedy::words))
+            .toList();
+    Remedy remedy =
         why.remedy() != null || why.assignedTo() != null || shared.isEmpty()
             ? why.remedy()
-            : String.join(AND, shared);
+            : Remedy.all(shared);
 
-    Set<String> said = new HashSet<>();
-    List<NodeCase> nodes = new ArrayList<>();
-    for (NodeCase node : cases) {
-      List<String> own = new ArrayList<>(steps(node));
-      own.removeIf(step ->
-          isCommand(step) && ((remedy != null && remedy.contains(step)) || !said.add(step)));
-      nodes.add(
-          new NodeCase(
-              node.node(),
-              node.terms(),
-              node.score(),
-              node.verdict(),
-              own.isEmpty() ? null : String.join(AND, own),
-              node.promotion()));
+    Set<Remedy> said = new HashSet<>(remedy == null ? List.of() : remedy.steps().toList());
+    List<Verdict> nodes = new ArrayList<>();
+    for (Verdict node : cases) {
+      List<Remedy> own = new ArrayList<>(node.remedies());
+      own.removeIf(step -> step.isCommand() && !said.add(step));
+      nodes.add(node.withRemedies(own));
     }
-    return new Explanation(why.resource(), why.assignedTo(), why.summary(), nodes, remedy);
+    return why.withNodes(nodes).withRemedy(remedy);
   }
 
   /**
    * Shortens a node's line if the resource is disabled. Removes the scores, which do not matter
    * then, and the reason "target-role is Stopped", which the summary already gives.
    */
-  private static NodeCase withoutStop(NodeCase node) {
-    if (node.terms().stream().noneMatch(term -> term.source().equals(STOPPED))) {
+  private static Verdict withoutStop(Verdict node) {
+    if (node.terms().stream().noneMatch(term -> isStop(term.cause()))) {
       return node;
     }
-    String others = node.verdict().replace("; " + STOPPED, "").replace(STOPPED + "; ", "");
-    String verdict = others.endsWith(STOPPED) ? "not considered" : others;
-    return new NodeCase(node.node(), List.of(), node.score(), verdict, null, node.promotion());
+    Verdict.Outcome outcome = node.outcome();
+    if (outcome instanceof Verdict.Excluded excluded) {
+      List<Cause> others = excluded.causes().stream().filter(cause -> !isStop(cause)).toList();
+      outcome = others.isEmpty() ? Verdict.PassedOver.NOT_CONSIDERED : new Verdict.Excluded(others);
+    }
+    return new Verdict(node.node(), List.of(), node.score(), outcome, List.of(), node.promotion());
   }
 
-  private static List<String> steps(NodeCase node) {
-    return node.remedy() == null ? List.of() : Splitter.on(AND).splitToList(node.remedy());
-  }
-
-  private static boolean isCommand(String step) {
-    return step.startsWith("run pk ");
+  private static boolean isStop(Cause cause) {
+    return cause.kind() == Cause.Kind.DISABLED;
   }
 }

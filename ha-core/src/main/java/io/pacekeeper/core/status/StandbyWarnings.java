@@ -1,15 +1,12 @@
 package io.pacekeeper.core.status;
 
 import io.pacekeeper.api.AgentDefinition;
-import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.MonitorDefinition;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Role;
-import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
-import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.NodeDocument;
@@ -22,7 +19,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -144,14 +140,7 @@ final class StandbyWarnings {
         && members.stream()
             .flatMap(member -> member.locations().stream())
             .filter(one -> one.score() == -Score.INFINITY && one.role() == Role.PROMOTED)
-            .noneMatch(ban -> matches(ban, node));
-  }
-
-  private static boolean matches(LocationConstraint location, NodeState node) {
-    Map<String, String> attributes = new HashMap<>(node.attributes());
-    attributes.put(RuleText.NODE_NAME, node.name());
-    Rule rule = location.rule();
-    return rule == null ? node.name().equals(location.node()) : rule.matches(attributes);
+            .noneMatch(node::isMatchedBy);
   }
 
   private static boolean isRuledOut(Instance standby) {

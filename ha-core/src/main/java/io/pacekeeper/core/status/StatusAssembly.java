@@ -107,11 +107,13 @@ record StatusAssembly(
   ClusterStatus assemble(
       String stack, Progress progress, StandbyWarnings standbys, List<LostRuns.Run> lostRuns) {
     Map<String, List<Activity>> active = activities();
+    JobsInRollout inRollout = JobsInRollout.of(cib, documents, active);
     WantedInstances wanted =
         new WantedInstances(
             afterRestarts(),
             config,
             idle,
+            inRollout,
             new UnusedCode(documents, cib, effective.kinds()),
             new DepartedNodes(documents, cib),
             new ComingInstances(cib, effective.kinds().withheld(), progress, now),
@@ -120,6 +122,7 @@ record StatusAssembly(
     Warnings warnings = new Warnings(wanted.counts());
     OutageCauses causes = new OutageCauses(documents, config, cib, wanted.counts(), now);
     addAll(warnings, causes);
+    inRollout.addTo(warnings);
     if (progress.isElecting()) {
       warnings.add(Kind.ELECTION, null, "the nodes are electing a DC", "wait a few seconds");
     }
@@ -334,7 +337,7 @@ record StatusAssembly(
     ResourceDefinition definition = definition(name);
     return definition != null
         && !definition.monitors().isEmpty()
-        && definition.monitors().stream().noneMatch(monitor -> monitor.isFor(true));
+        && definition.monitorsFor(true).isEmpty();
   }
 
   private List<FailedOperation> failures() {
@@ -351,7 +354,8 @@ record StatusAssembly(
                       failure.operation(),
                       failure.reason(),
                       failure.at(),
-                      state.failcount()));
+                      state.failcount(),
+                      ReportedResources.cleanup(id, definition(id)).line()));
             }
           });
     }
@@ -413,7 +417,7 @@ record StatusAssembly(
         for (String text : report.jobs().warnings()) {
           Set<String> waiting =
               node.resources().keySet().stream()
-                  .filter(job -> text.startsWith(StoredText.awaitsRun(job)))
+                  .filter(job -> StoredText.awaitsRun(text, job))
                   .collect(Collectors.toSet());
           warnings.add(Kind.RESOURCE, node.name(), Problem.stored(text).holdingBack(waiting));
         }
@@ -469,6 +473,7 @@ record StatusAssembly(
     NumberWarnings.addTo(warnings, config, effective, cib.nodes().values());
     SchemaWarnings.addTo(warnings, documents);
     UnsupportedCalls.addTo(warnings, cib.nodes().values());
+    cib.nodes().values().forEach(node -> AgentMessages.addTo(warnings, node));
     if (cib.options().placement().countsCapacity()) {
       addLackingCapacity(warnings, causes);
     }
@@ -478,7 +483,10 @@ record StatusAssembly(
     warnings.addAll(Kind.RESOURCE, RetryWarning.of(cib, causes.moves, causes.decision));
     for (DocumentKey key : documents.keys(DocumentKey.Kind.HOST)) {
       HostDocument host = documents.get(key, HostDocument.class);
-      if (host != null && !cib.nodes().containsKey(key.node())) {
+      // The JVM of a node that was removed waits on purpose.
+      if (host != null
+          && !cib.nodes().containsKey(key.node())
+          && !config.participation(key.node()).hasStopped(host.process())) {
         warnings.add(
             Kind.MEMBERSHIP,
             key.node(),
@@ -539,14 +547,16 @@ record StatusAssembly(
                 "start its JVM or, if it is gone for good, run pk cluster node delete " + node));
   }
 
-  private static Problem blocked(String name, ResourceState state, String node) {
+  private Problem blocked(String name, ResourceState state, String node) {
     return state.haltsItsNode()
         ? Problem.of(
             "%s could not be stopped on %s, which halts its JVM".formatted(name, node),
             "the cluster goes on by itself when the death is confirmed")
         : Problem.brief(
             "%s is blocked on %s, and is left alone until it is cleaned up".formatted(name, node),
-            ReportedResources.unblocking(name, node, state));
+            ReportedResources.unblocking(
+                    node, state, ReportedResources.cleanup(name, definition(name)))
+                .words());
   }
 
   private Problem waitsForRestart(String name, NodeState node) {

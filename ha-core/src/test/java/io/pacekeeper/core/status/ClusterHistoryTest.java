@@ -19,6 +19,7 @@ import io.pacekeeper.core.document.HistoryDocument.Entry;
 import io.pacekeeper.core.document.HistoryDocument.Kind;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.status.ClusterHistory.Event;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -63,7 +64,8 @@ class ClusterHistoryTest {
                         ImmutableSortedMap.of(),
                         List.of(note(20, "ann", null)),
                         ImmutableSortedMap.of()))
-                .all());
+                .all(),
+            Instant.EPOCH);
 
     assertThat(history.problems()).isEmpty();
     assertThat(history.events())
@@ -93,7 +95,8 @@ class ClusterHistoryTest {
                     HistoryDocument.EMPTY.with(
                         List.of(entry(8, Kind.FENCING, "node2 is dead, incarnation i1")), 9))
                 .with(DocumentKey.fencing("node2"), fencing)
-                .all());
+                .all(),
+            Instant.EPOCH);
 
     assertThat(history.events())
         .filteredOn(event -> event.kind().equals("fencing"))
@@ -121,7 +124,8 @@ class ClusterHistoryTest {
                     HistoryDocument.EMPTY.with(
                         List.of(entry(8, Kind.FENCING, "node2 is dead, incarnation i1")), 9))
                 .with(DocumentKey.fencing("node2"), new FencingDocument(List.of(killed)))
-                .all());
+                .all(),
+            Instant.EPOCH);
 
     assertThat(history.events())
         .filteredOn(event -> event.kind().equals("fencing"))
@@ -153,7 +157,8 @@ class ClusterHistoryTest {
             SampleDocuments.of("ledger")
                 .withUnreadable(DocumentKey.HISTORY)
                 .withUnreadable(DocumentKey.report("node1"))
-                .all());
+                .all(),
+            Instant.EPOCH);
 
     assertThat(history.problems()).containsExactly("history cannot be read: no JSON");
     assertThat(history.events()).hasSize(1);

@@ -65,7 +65,8 @@ class ClusterViewTest {
               * Last change:  2025-12-31 23:59:00 UTC by root via pk
               * 3 nodes configured
               * 2 resources configured
-              * Health: failed (cart is not active: one of: start node3; run pk node unstandby node2 --everybody; node3 is OFFLINE)
+              * Health: failed (cart is not active; node3 is OFFLINE)
+                * cart is not active: one of: start node3; run pk node unstandby node2 --everybody
 
             Node List:
               * node1  online           host-node1 pid 4242, incarnation i-node1

@@ -123,7 +123,7 @@ class DiagnosisTest {
       case BLOCKED -> {
         documents.withNode(
             "node1", Map.of("ledger", SampleDocuments.failed(Phase.FAILED, OnFail.BLOCK)));
-        yield "Correct the cause of its failure, and run pk resource refresh ledger";
+        yield "Correct the cause of its failure, and run pk resource cleanup ledger";
       }
       case RESOURCE -> {
         warnOfJob("job ledger waits, because the store went back (on node1): that ends within 11m");

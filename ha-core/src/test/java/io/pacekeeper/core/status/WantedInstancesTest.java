@@ -235,7 +235,7 @@ class WantedInstancesTest {
     documents.withNode(
         "node3", Map.of("cart", new ResourceState(Phase.STOPPED, 0, Score.INFINITY, null)));
 
-    expect(Health.DEGRADED, "cart has 2 of 3 instances active: run pk resource refresh cart");
+    expect(Health.DEGRADED, "cart has 2 of 3 instances active: run pk resource cleanup cart");
   }
 
   @Test
