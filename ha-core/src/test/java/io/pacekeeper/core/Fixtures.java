@@ -50,7 +50,8 @@ public final class Fixtures {
         Set.of(),
         ShardPlacement.NONE,
         ConstraintGraph.of(order.definitions()),
-        List.of());
+        List.of(),
+        /* replicaScores= */ List.of());
   }
 
   public static ClusterOptions clusterOptions(

@@ -97,7 +97,8 @@ public final class CibAssembly {
         Set.of(),
         effective.shards().delayedBy(nodes.values(), effective.definitions().values(), now),
         effective.graph(),
-        effective.lastPrimaries().stream().map(last -> last.at(now)).toList());
+        effective.lastPrimaries().stream().map(last -> last.at(now)).toList(),
+        effective.replicaScores());
   }
 
   /** The INFINITY of a switchover must not outweigh the score of a replica that is behind. */

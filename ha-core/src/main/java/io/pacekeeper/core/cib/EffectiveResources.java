@@ -16,6 +16,7 @@ import io.pacekeeper.core.document.CrashedStart;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.LastPrimary;
 import io.pacekeeper.core.document.Problem;
+import io.pacekeeper.core.document.ReplicaScores;
 import io.pacekeeper.core.document.ResourceLocation;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param kinds the kind of each resource, such as single or sharded; a node's code must match it
  * @param crashes the starts of services during which a JVM has died
  * @param lastPrimaries the nodes on which each service was last promoted
+ * @param replicaScores what the DC remembers of the replicas of each service
  * @param shards the administrators' requests for single shards
  * @param moves the location constraints that moves, bans and switchovers have added
  * @param graph the groups and constraints
@@ -59,6 +61,7 @@ public record EffectiveResources(
     KindsInForce kinds,
     List<CrashedStart> crashes,
     List<LastPrimary> lastPrimaries,
+    List<ReplicaScores> replicaScores,
     ShardPlacement shards,
     List<ResourceLocation> moves,
     ConstraintGraph graph,
@@ -90,6 +93,7 @@ public record EffectiveResources(
         kinds,
         crashes,
         /* lastPrimaries= */ List.of(),
+        /* replicaScores= */ List.of(),
         shards,
         moves,
         graph,
@@ -144,6 +148,7 @@ public record EffectiveResources(
         null,
         config.tickets(),
         KindsInForce.of(config),
+        List.of(),
         List.of(),
         List.of(),
         ShardPlacement.NONE,
@@ -211,6 +216,7 @@ public record EffectiveResources(
         KindsInForce.of(config),
         directives.crashes(),
         directives.lastPrimaries(),
+        directives.replicaScores(),
         ShardPlacement.of(directives, now),
         groups.placing(directives.locations()).stream().filter(one -> one.holds(now)).toList(),
         graph,

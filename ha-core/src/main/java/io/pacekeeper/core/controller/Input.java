@@ -76,8 +76,17 @@ public sealed interface Input {
     }
   }
 
-  /** The read failed, or its session ended. */
-  record ReadFailed(long request, String reason) implements FromLayer {}
+  /**
+   * The read failed, or its session ended.
+   *
+   * @param unreachable whether the store was out of reach, as opposed to refusing the read
+   */
+  record ReadFailed(long request, String reason, boolean unreachable) implements FromLayer {
+    /** Creates the answer to a read that has lost its connection. */
+    public ReadFailed(long request, String reason) {
+      this(request, reason, true);
+    }
+  }
 
   /** A document of interest was written. Such news may be late or missing. */
   record Changed(Stored stored) implements FromLayer {}
@@ -198,6 +207,10 @@ public sealed interface Input {
 
   /** A job says how many due times are open, even if it has no warning. */
   record JobHasOpenTimes(String resource, long token, long count) implements OfJob {}
+
+  /** A run has ended without success, and is not tried again. */
+  record JobFailed(String resource, long token, Instant dueTime, String error, boolean timedOut)
+      implements OfJob {}
 
   /** A job wants to begin a run. Answered by {@code RunPermitted}, unless it stops first. */
   record PermitAsked(String resource, long token, RunLimits.@Nullable Pool pool) implements OfJob {}

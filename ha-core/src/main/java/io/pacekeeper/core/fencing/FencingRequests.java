@@ -169,7 +169,9 @@ public final class FencingRequests {
    */
   public void use(FencingSetup newest, long nowNanos) {
     setup = newest;
-    fencings.values().forEach(fencing -> fencing.use(newest, nowNanos));
+    for (VictimFencing fencing : fencings.values()) {
+      fencing.use(newest, nowNanos);
+    }
   }
 
   /**
@@ -196,10 +198,16 @@ public final class FencingRequests {
       }
       fencing.expire(nowNanos, wall);
     });
-    wanted.values().forEach(victim -> openOrJoin(victim, nowNanos, wall));
+    for (Victim victim : wanted.values()) {
+      openOrJoin(victim, nowNanos, wall);
+    }
     switchOn(nowNanos);
-    wanted.values().forEach(victim -> begin(victim, nowNanos, wall));
-    wanted.values().forEach(victim -> write(victim, nowNanos));
+    for (Victim victim : wanted.values()) {
+      begin(victim, nowNanos, wall);
+    }
+    for (Victim victim : wanted.values()) {
+      write(victim, nowNanos);
+    }
     return finishStep(nowNanos);
   }
 
@@ -208,7 +216,9 @@ public final class FencingRequests {
    * powers on the hosts that a reboot has powered off.
    */
   public Step carryOn(long nowNanos, Instant wall) {
-    fencings.values().forEach(fencing -> fencing.expire(nowNanos, wall));
+    for (VictimFencing fencing : fencings.values()) {
+      fencing.expire(nowNanos, wall);
+    }
     return finishStep(nowNanos);
   }
 

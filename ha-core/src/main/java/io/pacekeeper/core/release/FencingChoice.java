@@ -62,6 +62,14 @@ final class FencingChoice {
   }
 
   FencingDefinition fencing() {
+    // Only these can contribute, and most applications have no fencing.
+    boolean none = inForce.fencing().equals(FencingDefinition.NONE);
+    for (Application one : running) {
+      none &= one.fencing().equals(FencingDefinition.NONE);
+    }
+    if (none) {
+      return FencingDefinition.NONE;
+    }
     return new FencingDefinition(choose(one -> one.fencing().devices()), topologies());
   }
 

@@ -1,9 +1,7 @@
 package io.pacekeeper.core.release;
 
-import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.SetMultimap;
-import com.google.common.collect.Table;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.constraint.ConstraintGraph;
@@ -13,6 +11,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,7 +27,7 @@ final class Selection {
   private final Map<String, SortedMap<String, String>> properties = new HashMap<>();
 
   /** The ids of the members, by group and application. */
-  private final Table<String, String, Set<String>> groups = HashBasedTable.create();
+  private final Map<String, Map<String, Set<String>>> groups = new LinkedHashMap<>();
 
   /** The services and groups that the services of each application have or name. */
   private final SetMultimap<String, String> names = HashMultimap.create();
@@ -71,7 +70,11 @@ final class Selection {
   }
 
   boolean hasGroup(String name) {
-    return groups.containsRow(name);
+    return groups.containsKey(name);
+  }
+
+  private boolean hasGroup(String name, String application) {
+    return groups.getOrDefault(name, Map.of()).containsKey(application);
   }
 
   void add(Release release) {
@@ -88,7 +91,7 @@ final class Selection {
       GroupMembership group = service.group();
       if (group != null) {
         groups
-            .row(group.name())
+            .computeIfAbsent(group.name(), name -> new LinkedHashMap<>())
             .computeIfAbsent(application, name -> new HashSet<>())
             .add(service.id());
       }
@@ -123,7 +126,7 @@ final class Selection {
 
   /** Returns whether a service of a release has the name of a group that the release lacks. */
   boolean hidesGroup(Release release, String id) {
-    return groups.contains(id, release.application()) && !release.groups().containsKey(id);
+    return hasGroup(id, release.application()) && !release.groups().containsKey(id);
   }
 
   /** Returns the groups to which a release gives other members, or which are services here. */
@@ -143,7 +146,7 @@ final class Selection {
             disputed.add(name);
           }
           groups
-              .row(name)
+              .getOrDefault(name, Map.of())
               .forEach((application, others) -> {
                 boolean apart = !application.equals(release.application());
                 boolean same = ids.equals(others) || onlyAppends(members, others, mayJoin);
@@ -191,6 +194,6 @@ final class Selection {
   }
 
   private boolean owns(String application, String name) {
-    return services(application).containsKey(name) || groups.contains(name, application);
+    return services(application).containsKey(name) || hasGroup(name, application);
   }
 }

@@ -12,7 +12,7 @@ import io.pacekeeper.core.controller.Moment;
 import io.pacekeeper.core.controller.dc.fencing.FencingCoordinator;
 import io.pacekeeper.core.controller.dc.nodes.NodeTracker;
 import io.pacekeeper.core.controller.dc.orders.OrderPlanner;
-import io.pacekeeper.core.controller.roster.LastPrimaries;
+import io.pacekeeper.core.controller.roster.PrimaryRecords;
 import io.pacekeeper.core.controller.state.ClusterDocuments;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.Document;
@@ -49,6 +49,7 @@ final class Draft {
   final long beganNanos;
   private SchedulerInput input;
   private @Nullable Cib cib;
+  private @Nullable PrimaryRecords primaries;
 
   /**
    * Records the cluster as it is now.
@@ -87,8 +88,12 @@ final class Draft {
     return cib;
   }
 
-  LastPrimaries lastPrimaries(String dc) {
-    return new LastPrimaries(documents, effective, input.nodes(), dc, number, input.now());
+  PrimaryRecords primaries() {
+    if (primaries == null) {
+      primaries =
+          new PrimaryRecords(documents, effective, input.nodes(), this::cib, number, input.now());
+    }
+    return primaries;
   }
 
   /** Keeps these resources where they are, too. Returns whether that changes the input. */

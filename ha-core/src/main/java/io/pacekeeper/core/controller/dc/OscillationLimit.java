@@ -139,7 +139,7 @@ final class OscillationLimit {
     Circumstances now =
         new Circumstances(
             input.config(),
-            input.directives().withLastPrimaries(List.of()),
+            input.directives().withPrimaries(List.of(), List.of()),
             draft.effective.withoutLastPrimaries(),
             nodes);
     Set<String> affected = triggers.look(draft.effective, input.nodes());

@@ -472,6 +472,7 @@ public final class Controller {
     if (!rollback.isRecovering() && predecessors.settle()) {
       joining.advance(now);
     }
+    rollback.markWipe(joining.awaitsDeletedLeases(), now);
     if (before != lifecycle.phase() && lifecycle.phase() == NodeLifecycle.Phase.JOINING) {
       reporter.reset();
     }
@@ -562,7 +563,7 @@ public final class Controller {
       return; // New watches would hold up the successor's read of its orders.
     }
     boolean observes =
-        rollback.isRecovering()
+        rollback.needsAllDocuments()
             || (lifecycle.takesPart() ? election.observes() : joining.needsAllLeases());
     if (observes != reads.observes() && reads.hasRead()) {
       reads.setObserves(observes);

@@ -148,6 +148,11 @@ final class DocumentReader {
     reads.waitForRead();
   }
 
+  /** Forgets the documents that no read keeps up to date. */
+  void forgetUnwatched() {
+    cache.retain(reads.interest());
+  }
+
   void watch() {
     Effect.Interest interest = reads.interest();
     if (reads.isConnected() && !interest.equals(watched)) {

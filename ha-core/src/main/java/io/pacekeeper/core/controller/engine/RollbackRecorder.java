@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * restored backup may have an older feature set than the running nodes.
  */
 public final class RollbackRecorder {
-  private static final String NOBODY = "none";
-
   private final String writer;
   private final Documents documents;
   private final @Nullable ConfigDocument config;
@@ -74,7 +72,7 @@ public final class RollbackRecorder {
   List<Transaction.Step> steps(
       long knownTerm, Duration hold, boolean newTimeline, Duration waited, Instant now) {
     TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
-    TermDocument before = term == null ? new TermDocument(1, writer, NOBODY) : term;
+    TermDocument before = term == null ? new TermDocument(1, writer, "") : term;
     long above = StoreRollback.termAbove(Math.max(knownTerm, before.term()), now);
     StoreRollback former = before.restored();
     NewTimeline timeline =
@@ -97,7 +95,7 @@ public final class RollbackRecorder {
         Transaction.write(
             DocumentKey.TERM,
             documents.get(DocumentKey.TERM),
-            new TermDocument(rollback.term(), before.node(), NOBODY, rollback)));
+            TermDocument.ofNobody(before.node(), rollback)));
     documents.all(DocumentKey.Kind.LEASE).forEach(lease -> steps.addAll(ending(lease, rollback)));
     return steps;
   }

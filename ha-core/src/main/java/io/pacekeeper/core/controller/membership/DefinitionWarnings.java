@@ -24,7 +24,7 @@ final class DefinitionWarnings {
     if (definition.agent() == null
         && definition.isPromotable()
         && !definition.monitors().isEmpty()
-        && definition.monitors().stream().noneMatch(monitor -> monitor.isFor(true))) {
+        && definition.monitorsFor(true).isEmpty()) {
       warnings.add(
           "no monitor checks the promoted instance of %s: add one with the role PROMOTED"
               .formatted(definition.id()));

@@ -245,6 +245,7 @@ public final class LeaseKeeper {
                   + String.join(", ", goingOn),
               Warning.Kind.STORE));
     }
+    services.endIdleUptimes();
     NoQuorumPolicy policy = policy();
     boolean active = services.hasToEnd(service -> end(service, policy, now));
     if (first && active && policy == NoQuorumPolicy.SUICIDE) {

@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.ClusterOptions;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Stored;
+import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.lease.LeaseObservation;
 import java.time.Duration;
 
@@ -25,6 +26,7 @@ final class VanishedCluster {
 
   private Duration maxLease = ClusterOptions.DEFAULTS.maxLease();
   private boolean leaseWasMissing;
+  private long waitNanos;
   private long untilNanos = Long.MAX_VALUE;
 
   VanishedCluster(NodeIdentity self, ClusterDocuments documents, NodeLifecycle lifecycle) {
@@ -53,7 +55,8 @@ final class VanishedCluster {
             && now.nanos() - lifecycle.untilNanos() < 0
             && !documents.has(self.leaseKey);
     if ((configCreated != 0 && created != configCreated) || (leaseIsMissing && !leaseWasMissing)) {
-      untilNanos = now.nanos() + LeaseObservation.of(null, null, maxLease, now.nanos()).waitNanos();
+      waitNanos = LeaseObservation.of(null, null, maxLease, now.nanos()).waitNanos();
+      untilNanos = now.nanos() + waitNanos;
     }
     configCreated = created;
     leaseWasMissing = leaseIsMissing;
@@ -65,6 +68,17 @@ final class VanishedCluster {
   /** Returns whether a deleted lease may still be valid. */
   boolean mayHaveLeases() {
     return untilNanos != Long.MAX_VALUE;
+  }
+
+  /**
+   * Returns whether this node may join without a wait for missing leases. It may if the store has
+   * recorded their loss, and the election waits as long, or an administrator has ended that wait.
+   */
+  boolean isCoveredByMark() {
+    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
+    return term != null
+        && term.isOfNobody()
+        && (term.hold().isZero() || term.hold().toNanos() >= waitNanos);
   }
 
   /** Returns when all deleted leases are over, or {@link Long#MAX_VALUE} if they are. */

@@ -145,8 +145,9 @@ public final class AdministratorRequests {
     ManualOperations.Result result =
         switch (request.kind()) {
           case CLEANUP ->
-              manualOperations.cleanup(
-                  resource, resource != null && !request.argument().equals(NodeRequest.OF_GROUP));
+              resource == null || request.argument().equals(NodeRequest.OF_GROUP)
+                  ? manualOperations.cleanup(resource, /* named= */ false)
+                  : manualOperations.cleanupDroppingAtMost(resource, request.mayDrop());
           case REFRESH -> manualOperations.refresh(resource, now);
           case RUN ->
               resource == null

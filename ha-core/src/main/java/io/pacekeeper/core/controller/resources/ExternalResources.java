@@ -107,6 +107,9 @@ public final class ExternalResources {
             }
           });
     }
+    if (formerDuties.isEmpty() && leftRunning.isEmpty()) {
+      return;
+    }
     formerDuties.replaceAll((id, definition) -> duties.newest(definition));
     formerDuties.keySet().removeIf(id -> !duties.isLeftToOthers(id));
     // An administrator vouches for an excluded resource, but not for what a JVM has run here.

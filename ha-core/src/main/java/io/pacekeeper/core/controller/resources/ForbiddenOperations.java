@@ -101,6 +101,9 @@ public final class ForbiddenOperations {
     if (prohibitions.isEmpty() && unfit().isEmpty()) {
       return;
     }
+    // A standby or a disable also ends a restart that was under way.
+    table.endUptimes(service ->
+        !service.isPossiblyActive() && prohibitions.forbids(Operation.START, service.id));
     boolean dropped = false;
     for (LocalResource service : table.busy.values()) {
       dropped |= drop(service);

@@ -30,6 +30,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +96,11 @@ final class LocalResourceTable {
   }
 
   void clear() {
+    // A wipe of the store leaves no other record of which instance has the newest data.
+    List<LocalResource> scored =
+        services.values().stream().filter(one -> one.promotion.replicaScore() != null).toList();
     services.clear();
+    scored.forEach(former -> getOrCreate(former.id).promotion.inherit(former.promotion));
     busy.clear();
     ordered.clear();
     monitors.clear();
@@ -396,6 +401,16 @@ final class LocalResourceTable {
     if (!primaries.equals(withTheirNeeds)) {
       primaries = withTheirNeeds;
       if (services.values().stream().anyMatch(LocalResource::hasPast)) {
+        markChanged();
+      }
+    }
+  }
+
+  /** Ends the uptime of each replica that is down. */
+  void endUptimes(Predicate<LocalResource> isDown) {
+    for (String id : primaries) {
+      LocalResource service = services.get(id);
+      if (service != null && isDown.test(service) && service.uptime.end()) {
         markChanged();
       }
     }

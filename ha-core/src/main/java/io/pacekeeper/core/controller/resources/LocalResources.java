@@ -131,6 +131,9 @@ public final class LocalResources {
   private final ManualOperations manualOperations = new ManualOperations(this);
   private OrderNumber consumed = OrderNumber.NONE;
 
+  /** The instances that the DC has stopped for a restart. */
+  private Set<String> restarting = Set.of();
+
   // What the definitions in force follow from, so that a step at rest looks at no resource.
   private @Nullable EffectiveResources effective;
   private long declarations;
@@ -172,6 +175,7 @@ public final class LocalResources {
     handovers.clear();
     notifier.clear();
     consumed = OrderNumber.NONE;
+    restarting = Set.of();
   }
 
   /** Takes in the resources that were reserved for this node when it left. */
@@ -185,7 +189,10 @@ public final class LocalResources {
     if (documents.effective() != effective || profile.declarations() != declarations) {
       effective = documents.effective();
       table.kinds = effective.kinds().kinds();
-      table.setPrimaries(Primaries.withTheirNeeds(effective.definitions(), effective.graph()));
+      // After a wipe of the store, the reports must show the scores before anything is declared.
+      if (!effective.definitions().isEmpty()) {
+        table.setPrimaries(Primaries.withTheirNeeds(effective.definitions(), effective.graph()));
+      }
       table.declared = profile.declared();
       declarations = profile.declarations();
       definitionsChanged();
@@ -362,6 +369,7 @@ public final class LocalResources {
       return;
     }
     consumed = orders.number();
+    restarting = orders.restarting();
     table.markChanged();
     Map<LocalResource, Withdrawn> withdrawn = new HashMap<>();
     for (LocalResource service : table.busy.values()) {
@@ -405,6 +413,11 @@ public final class LocalResources {
     return false;
   }
 
+  /** An instance that waits for its retry when the lease ends is down from then on. */
+  public void endIdleUptimes() {
+    table.endUptimes(service -> !service.isPossiblyActive());
+  }
+
   /** Stops or demotes resources, and drops all orders that have not begun. */
   public void endAll(String reason, Function<LocalResource, End> ends) {
     for (LocalResource service : table.services.values()) {
@@ -412,6 +425,9 @@ public final class LocalResources {
         table.markChanged();
       }
       End end = service.isPossiblyActive() ? ends.apply(service) : End.NONE;
+      if ((end == End.STOPPED || !service.isPossiblyActive()) && service.uptime.end()) {
+        table.markChanged();
+      }
       if (end == End.STOPPED && service.orders.requireStop(reason)) {
         table.busy.put(service.id, service);
         table.markChanged();
@@ -559,7 +575,7 @@ public final class LocalResources {
     if (service == null || !current) {
       return;
     }
-    if (service.promotion.scored(score)) {
+    if (service.promotion.scored(score, service.isDemoting())) {
       table.markChanged();
     }
   }
@@ -576,6 +592,7 @@ public final class LocalResources {
     }
     external.advance(now, given);
     starter.advance(now, given);
+    table.endUptimes(service -> service.staysStopped() && !restarting.contains(service.id));
     if (effective != null) {
       table.checkOvertime(effective.definitions());
     }

@@ -142,6 +142,17 @@ final class ManualOperations {
     return new Result(hanging.isEmpty(), text.toString());
   }
 
+  /** Cleans up a resource by name, unless it has more open due times than its caller has seen. */
+  Result cleanupDroppingAtMost(String resource, long seen) {
+    long open = selected(resource).stream().mapToLong(services.jobs()::openTimes).sum();
+    return open <= seen
+        ? cleanup(resource, /* named= */ true)
+        : new Result(
+            false,
+            "nothing was dropped, because the open due times of %s have grown from %s to %s"
+                .formatted(resource, seen, open));
+  }
+
   private static String count(int failcount) {
     return failcount >= Score.INFINITY ? "(banned)" : "(" + failcount + ")";
   }

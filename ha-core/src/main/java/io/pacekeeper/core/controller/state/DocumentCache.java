@@ -94,6 +94,11 @@ public final class DocumentCache implements Documents {
     return entries.remove(key) != null;
   }
 
+  /** Forgets the documents that are of no interest. */
+  public void retain(Effect.Interest interest) {
+    entries.keySet().removeIf(key -> !interest.includes(key));
+  }
+
   /** Returns a mark for {@link #replace}: whatever is learned later is newer than the read. */
   public long mark() {
     return clock;

@@ -98,7 +98,8 @@ class ClusterHistoryWritingTest {
     pass(500);
     String home = cluster.home("a").name;
     assertThat(texts(HistoryDocument.Kind.MOVE))
-        .containsExactly("a moves from n1 to " + home + " in transition 1.6: n1 is in standby");
+        .containsExactly(
+            "a moves from n1 to " + home + " in transition 1.6: administrator put n1 in standby");
     assertThat(historyWrites()).allMatch(write -> write.touches(Kind.ORDERS));
     pass(5000);
     assertThat(historyWrites()).hasSize(2).allMatch(write -> write.touches(Kind.ORDERS));

@@ -209,7 +209,8 @@ class DatabaseOutageTest {
         .returns(home.name, ClusterEvent.ResourcesMoved::from)
         .returns(other, ClusterEvent.ResourcesMoved::to)
         .returns(ClusterEvent.MoveCause.FAILURE, ClusterEvent.ResourcesMoved::cause);
-    assertThat(moves().get(0).reason()).as("why it left").contains(home.name + " cannot run it");
+    assertThat(moves().get(0).reason())
+        .isEqualTo("outbox failed on n1, and the start of outbox failed on n1, n2, n3");
     assertThat(history())
         .filteredOn(entry -> entry.kind() == HistoryDocument.Kind.MOVE)
         .extracting(HistoryDocument.Entry::text)

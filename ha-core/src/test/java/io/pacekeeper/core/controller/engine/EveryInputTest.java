@@ -71,6 +71,7 @@ class EveryInputTest {
           new Input.Save(1, "ledger", 1, Map.of(), /* ledger= */ null, Duration.ZERO),
           new Input.JobWarns("ledger", 1, "it keeps failing"),
           new Input.JobHasOpenTimes("ledger", 1, 1),
+          new Input.JobFailed("ledger", 1, Instant.EPOCH, "it broke", false),
           new Input.PermitAsked("ledger", 1, null),
           new Input.PermitReturned("ledger", 1),
           new Input.JobAsksForRestart("ledger", 1),

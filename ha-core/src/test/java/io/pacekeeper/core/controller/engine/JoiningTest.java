@@ -8,6 +8,7 @@ import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Requires;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.core.cib.Overrides;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -215,7 +216,9 @@ class JoiningTest {
   void aPromotedInstanceThatTheMonitorsLeaveOutIsNamed() {
     Duration second = Duration.ofSeconds(1);
     Resource.Builder store =
-        Resource.whileRunning("store", () -> {}).promotable(clone -> {}).monitor(second, second);
+        Resource.whileRunning("store", () -> {})
+            .promotable(clone -> {})
+            .monitor(second, second, OnFail.RESTART, Role.UNPROMOTED);
 
     assertThat(new TinyCluster().join("n1", store.build().definition()).events)
         .extracting(ClusterEvent::describe)

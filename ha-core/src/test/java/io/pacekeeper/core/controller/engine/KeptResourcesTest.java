@@ -439,7 +439,7 @@ class KeptResourcesTest {
     assertThat(hosts.view().status().toText())
         .contains(
             "Health: degraded",
-            "address is not known to be active: start the node on n1",
+            "address is not known to be active: start its node again",
             "db is not known to be promoted",
             "Unpromoted n2, UNKNOWN n1")
         .doesNotContain("end the maintenance");

@@ -47,6 +47,16 @@ class VanishedClusterTest {
   }
 
   @Test
+  void itWaitsByItselfIfTheRecordsOfElectionsAreLeft() {
+    active.disconnect();
+    delete(key -> key.kind() != DocumentKey.Kind.ELECTED);
+
+    cluster.pass(Duration.ofSeconds(65));
+
+    assertThat(cluster.store).doesNotContainKeys(DocumentKey.TERM, DocumentKey.lease("n2"));
+  }
+
+  @Test
   void itWaitsIfItsOwnLeaseWasOverBefore() {
     idle.disconnect();
     cluster.pass(Duration.ofSeconds(15));

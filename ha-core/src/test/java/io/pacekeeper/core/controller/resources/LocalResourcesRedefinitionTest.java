@@ -156,13 +156,13 @@ class LocalResourcesRedefinitionTest {
 
   @Test
   void aMonitorThatChangesItsRoleFollowsIt() {
-    isPromotableAndMonitoredAs(Role.STARTED);
+    isPromotableAndMonitoredAs(Role.UNPROMOTED);
     bench.isStarted(1, "a", 1);
     promote();
     bench.returned(2);
     isPromotableAndMonitoredAs(Role.PROMOTED);
     assertThat(bench.wakesInMillis()).isEqualTo(2000);
-    isPromotableAndMonitoredAs(Role.STARTED);
+    isPromotableAndMonitoredAs(Role.UNPROMOTED);
     assertThat(bench.wakesInMillis()).isEqualTo(-1);
   }
 

@@ -279,6 +279,13 @@ public final class Election {
     }
     String dc = term.node();
     Stored leaseStored = documents.get(DocumentKey.lease(dc));
+    if (leaseStored == null && term.isOfNobody()) {
+      // The hold has covered the missing lease, and no DC can have taken a new one.
+      if (due(now)) {
+        elect(raise(stored, term.term()));
+      }
+      return;
+    }
     LeaseObservation seen = observations.observe(dc, now);
     boolean gone = isGone(term, leaseStored);
     if (stored != null && leaseStored != null && gone && due(now)) {

@@ -39,7 +39,11 @@ final class SuspectStarts {
       Map<String, NodeTracker.Entry> nodes,
       List<CrashedStart> crashes) {
     Map<String, CrashedStart> suspects = new HashMap<>();
-    crashes.stream().filter(CrashedStart::isSuspect).forEach(one -> suspects.put(one.name(), one));
+    for (CrashedStart crash : crashes) {
+      if (crash.isSuspect()) {
+        suspects.put(crash.name(), crash);
+      }
+    }
     if (suspects.isEmpty()) {
       return Set.of();
     }
