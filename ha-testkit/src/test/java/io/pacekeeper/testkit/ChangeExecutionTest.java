@@ -169,7 +169,7 @@ class ChangeExecutionTest {
         .hasMessage("interrupted: it was withdrawn");
 
     assertThat(Thread.interrupted()).isTrue();
-    assertThat(commits).hasValue(2);
+    assertThat(commits).as("the step, its undoing and the outcome").hasValue(3);
     assertThat(node().standby()).isEmpty();
   }
 
@@ -196,6 +196,18 @@ class ChangeExecutionTest {
   }
 
   @Test
+  void theOutcomeIsUnknownIfTheStoreIsLostAfterTheWrite() {
+    UnaryOperator<Input.FromLayer> lostAfterCommit =
+        input ->
+            commits.get() > 0 && input instanceof Input.ReadDone done
+                ? new Input.ReadFailed(done.request(), "the store is away")
+                : input;
+
+    assertThatThrownBy(() -> run(() -> {}, lostAfterCommit))
+        .hasMessageStartingWith("the outcome is unknown: ");
+  }
+
+  @Test
   void whatAnotherHasWrittenMeanwhileIsKept() {
     run(
         () -> {
@@ -211,7 +223,7 @@ class ChangeExecutionTest {
   @Test
   void itGivesUpIfOthersNeverStopWriting() {
     assertThatThrownBy(() -> run(this::bobWrites, input -> input))
-        .hasMessageContaining("in 10 attempts");
+        .hasMessageContaining("in 100 attempts");
 
     assertThat(node().standby()).extracting(Claim::owner).containsExactly("bob");
   }

@@ -130,7 +130,8 @@ class DefaultsTakeTheShortcutTest {
             /* restless= */ Set.of(),
             ShardPlacement.NONE,
             ConstraintGraph.of(definitions),
-            /* lastPrimaries= */ List.of());
+            /* lastPrimaries= */ List.of(),
+            /* replicaScores= */ List.of());
     SchedulingResult decided = new Search(Instant.EPOCH, false).decide(cib);
     assertThat(decided.steps()).isEmpty();
     return decided.decision().working().resources().stream().map(WorkingResource::id).toList();

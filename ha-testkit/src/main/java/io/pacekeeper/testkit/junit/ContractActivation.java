@@ -30,7 +30,7 @@ final class ContractActivation implements Activation, BodyHost, StageHost {
 
   private final ResourceDefinition definition;
   private final long fencingToken;
-  private final ActivationTimer timer = new ActivationTimer(TIMER);
+  private final ActivationTimer timer = new ActivationTimer(TIMER, this::taskThrew);
   private final Checkpoints checkpoints;
   private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
   private volatile @Nullable Stop stop;
@@ -87,6 +87,11 @@ final class ContractActivation implements Activation, BodyHost, StageHost {
   @Override
   public boolean isHalting() {
     return false;
+  }
+
+  private void taskThrew(Throwable thrown) {
+    LOG.warn("resource={} a task of its timer threw, which fails a service", resource(), thrown);
+    failed = true;
   }
 
   /** Returns whether the service has reported a failure. */

@@ -1,5 +1,7 @@
 package io.pacekeeper.testkit.junit;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
@@ -19,6 +21,7 @@ import java.time.Instant;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -157,17 +160,21 @@ final class StoreWorld implements World {
     if (reading == null) {
       NodeBuilder<?> builder = newBuilder(READER);
       builder.cluster(TestCluster.NAME).node(READER);
-      CompletableFuture<Boolean> connected = new CompletableFuture<>();
+      CountDownLatch connected = new CountDownLatch(1);
       ClusterLayer layer = open(NodeSetup.of(builder));
       ClusterReader created = new ClusterReader(READER, layer::execute);
       layer.start(input -> {
         if (input instanceof Input.Connected) {
-          connected.complete(true);
+          connected.countDown();
         }
         created.pass(input, other -> {});
       });
       readerLayer = layer;
-      connected.orTimeout(READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+      if (!Uninterruptibles.awaitUninterruptibly(
+          connected, READ_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+        throw new HaException(
+            "the cluster's store cannot be reached within " + Durations.format(READ_TIMEOUT));
+      }
       reader = created;
       reading = created;
     }

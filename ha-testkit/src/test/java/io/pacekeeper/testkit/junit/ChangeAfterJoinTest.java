@@ -71,6 +71,6 @@ class ChangeAfterJoinTest {
   void aMoveIsRefusedWhenItsTimeIsUp() {
     assertThatThrownBy(() -> admin.move("job", "node3").applyAndWait(Duration.ofSeconds(1)))
         .isInstanceOf(ChangeRefusedException.class)
-        .hasMessageContaining("has not said so yet");
+        .hasMessageContaining("node3, which is still joining");
   }
 }

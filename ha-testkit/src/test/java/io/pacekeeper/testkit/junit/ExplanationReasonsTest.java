@@ -122,6 +122,16 @@ class ExplanationReasonsTest {
   }
 
   @Test
+  void aDependentOfADisabledServiceIgnoresAStandby() {
+    start(service("books"), service("billing").after("books"));
+    apply(bob.standby("node2"));
+    apply(ann.disable("books"));
+
+    assertThat(explain("billing").remedy()).isEqualTo("run pk resource enable books --everybody");
+    assertThat(explain("billing").toText()).doesNotContain("bob", "unstandby");
+  }
+
+  @Test
   void aMoveWithoutAConstraintIsNamedWhileTheServiceStays() {
     start(service("ledger"));
 
@@ -262,7 +272,8 @@ class ExplanationReasonsTest {
 
     apply(bob.endStandby("node1"));
     assertThat(summary("ledger"))
-        .startsWith("ledger moved from node1 to node2 at T, because bob had put node1 in standby.");
+        .startsWith(
+            "ledger moved from node1 to node2 at T. The reason then: bob put node1 in standby.");
   }
 
   @Test
@@ -290,15 +301,16 @@ class ExplanationReasonsTest {
   }
 
   @Test
-  void aForgottenMoveWithoutAConstraintBlamesNobody() {
+  void aMoveNamesItsAuthorAfterItsNoteIsGone() {
     start(service("ledger"));
     apply(ann.move("ledger", "node2"));
 
     pushOutTheNotes();
 
     assertThat(summary("ledger"))
-        .startsWith("ledger moved from node1 to node2 at T.")
-        .doesNotContain("ann", "bob");
+        .startsWith(
+            "ledger moved from node1 to node2 at T. The reason then: ann asked to move ledger to node2.")
+        .doesNotContain("bob");
   }
 
   @Test

@@ -90,8 +90,27 @@ class KitForClonesTest {
   }
 
   @Test
-  void aPlainMonitorLeavesThePrimaryOutAndTheStatusSaysSo() {
+  void aPlainMonitorChecksThePrimaryToo() {
     cluster.start(node -> node.resource(store().build()));
+    String primary = cluster.awaitPrimary("store");
+    assertThat(status().toText()).doesNotContain("not monitored");
+
+    cluster.failMonitor("store", primary);
+
+    assertThat(status().failures())
+        .extracting(ClusterStatus.FailedOperation::node)
+        .containsExactly(primary);
+  }
+
+  @Test
+  void aMonitorOfTheReplicasLeavesThePrimaryOutAndTheStatusSaysSo() {
+    Resource store =
+        Resource.of("store", Replica::new)
+            .promotable(clone -> {})
+            .prefers("node3", 100, Role.PROMOTED)
+            .monitor(ofSeconds(1), ofSeconds(5), OnFail.RESTART, Role.UNPROMOTED)
+            .build();
+    cluster.start(node -> node.resource(store));
     String primary = cluster.awaitPrimary("store");
 
     assertThatThrownBy(() -> cluster.failMonitor("store", primary))

@@ -131,7 +131,8 @@ class SwitchoverTest {
     Change change = admin.switchover("db-clone", "node3");
     assertThat(change.preview()).anyMatch(line -> line.matches(".*Promote.*node3.*"));
 
-    assertThat(change.apply().messages()).endsWith("db is promoted on node3");
+    assertThat(change.apply().messages())
+        .endsWith("db is promoted on node3", "now on node3: address");
 
     assertThat(promoted()).containsExactly("node3");
     assertNoConstraintIsLeft();
