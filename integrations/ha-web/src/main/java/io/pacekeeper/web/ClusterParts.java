@@ -1,20 +1,18 @@
 package io.pacekeeper.web;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.google.common.collect.Multimaps;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.status.InstanceCount;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.status.Pauses;
 import io.pacekeeper.core.status.ServiceTimeline;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.StatusJson;
 import java.time.Instant;
 import java.util.HashMap;
@@ -30,13 +28,6 @@ import org.jspecify.annotations.Nullable;
  * status as {@code pk} prints it, cut into parts so that only what has changed is sent again.
  */
 final class ClusterParts {
-  /** The status without what the other parts have, and without its time, which always changes. */
-  record Head(
-      String cluster,
-      @JsonUnwrapped
-          @JsonIgnoreProperties({"lastUpdated", "nodes", "resources", "instances", "failures"})
-          ClusterStatus status) {}
-
   /** Only what the page shows of a node. Whoever knows its session's id can end that session. */
   record Node(
       String name,
@@ -68,12 +59,9 @@ final class ClusterParts {
     }
   }
 
-  /** What the page shows of a resource. */
+  /** What the page shows of a resource besides its status. */
   record Row(
-      @JsonUnwrapped @JsonIgnoreProperties({"active", "failcounts"})
-          ClusterStatus.ResourceStatus status,
-      @JsonIgnoreProperties({"reason", "fencingToken", "fencingTokenText"})
-          List<ClusterStatus.Activity> active,
+      List<JsonObject> active,
       List<InstanceCount> instances,
       List<ClusterStatus.FailedOperation> failures,
       @Nullable GroupMembership group,
@@ -89,12 +77,11 @@ final class ClusterParts {
 
   static Map<String, String> of(String cluster, ClusterView view, ClusterStatus status) {
     ServiceTimeline timeline = new ServiceTimeline(view);
-    List<ClusterHistory.Event> events = view.history().events();
-    Bars bars = new Bars(events);
+    Pauses pauses = new Pauses(view);
     Map<String, String> parts = new HashMap<>();
-    parts.put("head", StatusJson.line(new Head(cluster, status)));
+    parts.put("head", StatusJson.line(head(cluster, status)));
     parts.put("nodes", StatusJson.line(status.nodes().stream().map(Node::of).toList()));
-    parts.put("past", StatusJson.line(Past.of(events, timeline)));
+    parts.put("past", StatusJson.line(Past.of(view.history(), timeline)));
     var instances = Multimaps.index(status.instances(), InstanceCount::resource);
     Set<String> listed =
         status.resources().stream()
@@ -113,8 +100,7 @@ final class ClusterParts {
       ResourceDefinition definition = view.cib().resources().get(InstanceName.resource(id));
       Row row =
           new Row(
-              resource,
-              resource.active(),
+              resource.active().stream().map(ClusterParts::activity).toList(),
               instances.get(InstanceName.resource(id)),
               failures.get(id),
               definition == null ? null : definition.group(),
@@ -125,19 +111,26 @@ final class ClusterParts {
                   .flatMap(name -> pins.get(name).stream())
                   .map(ClusterParts::pin)
                   .toList(),
-              bars.of(
+              Bars.of(
                   timeline.of(id),
-                  names(id, definition),
-                  resource.targetRole() == TargetRole.STOPPED || status.stopAllResources()));
-      parts.put("/" + id, StatusJson.line(row));
+                  pauses.of(InstanceName.resource(id)),
+                  pauses.lasts(InstanceName.resource(id)) || status.stopAllResources()));
+      JsonObject json = StatusJson.fields(resource).remove("active", "failcounts");
+      parts.put("/" + id, StatusJson.line(json.putAll(StatusJson.fields(row))));
     }
     return parts;
   }
 
-  private static List<String> names(String id, @Nullable ResourceDefinition definition) {
-    GroupMembership group = definition == null ? null : definition.group();
-    String whole = InstanceName.resource(id);
-    return group == null ? List.of(whole) : List.of(whole, group.name());
+  /** The status without what the other parts have, and without its time, which always changes. */
+  private static JsonObject head(String cluster, ClusterStatus status) {
+    return new JsonObject()
+        .put("cluster", cluster)
+        .putAll(StatusJson.fields(status))
+        .remove("lastUpdated", "nodes", "resources", "instances", "failures");
+  }
+
+  private static JsonObject activity(ClusterStatus.Activity activity) {
+    return StatusJson.fields(activity).remove("reason", "fencingToken", "fencingTokenText");
   }
 
   private static @Nullable String kind(String id, @Nullable ResourceDefinition definition) {

@@ -1,9 +1,10 @@
 package io.pacekeeper.web;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.common.collect.Sets;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.store.json.JsonObject;
+import io.pacekeeper.store.json.JsonTrees;
+import io.pacekeeper.store.json.StatusJson;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -47,22 +48,20 @@ record EventStream(ClusterFeed feed, Session session, PageSettings settings) {
     }
   }
 
-  private static ObjectNode event(ClusterFeed.Snapshot sent, ClusterFeed.Snapshot next) {
-    ObjectNode event =
-        PageFiles.JSON
-            .createObjectNode()
-            .put("now", System.currentTimeMillis())
-            .put("problem", next.problem());
-    ObjectNode parts = event.putObject("parts");
+  private static String event(ClusterFeed.Snapshot sent, ClusterFeed.Snapshot next) {
+    JsonObject event =
+        new JsonObject().put("now", System.currentTimeMillis()).put("problem", next.problem());
+    JsonObject parts = event.putObject("parts");
     if (sent.number() != next.number()) {
       next.parts()
           .forEach((key, json) -> {
             if (!json.equals(sent.parts().get(key))) {
-              parts.putRawValue(key, new RawValue(json));
+              parts.put(key, new JsonTrees.Raw(json));
             }
           });
-      Sets.difference(sent.parts().keySet(), next.parts().keySet()).forEach(parts::putNull);
+      Sets.difference(sent.parts().keySet(), next.parts().keySet())
+          .forEach(key -> parts.put(key, null));
     }
-    return event;
+    return StatusJson.line(event);
   }
 }

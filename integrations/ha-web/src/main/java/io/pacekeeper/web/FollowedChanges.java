@@ -1,18 +1,15 @@
 package io.pacekeeper.web;
 
 import com.google.common.cache.CacheBuilder;
-import io.pacekeeper.api.ChangeRefusedException;
-import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.core.document.Ending;
 import io.pacekeeper.runtime.admin.ChangeExecution;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -36,31 +33,15 @@ final class FollowedChanges implements AutoCloseable {
   private static final int MAX_RUNNING = 32;
   private static final int MAX_KEPT = 1000;
   private static final int MAX_MESSAGES = 10;
-  private static final int MAX_NAMES = 10;
   private static final Duration UNDO_TIMEOUT = Duration.ofSeconds(5);
-
-  enum State {
-    GOING,
-    DONE,
-    REFUSED,
-    FAILED,
-    /** The wait for the change has timed out, but the cluster is still carrying it out. */
-    UNFINISHED
-  }
 
   /**
    * The current result of a change, as the page gets it.
    *
-   * @param state a {@link State} in lower case
-   * @param problem why the change has not succeeded, or null
-   * @param cost a sentence that names the services which a failed change has interrupted, or null
+   * @param state its {@link Ending} in lower case, or "going" until it has one
+   * @param problem why the change has not succeeded, and what it has cost; or null
    */
-  record Result(
-      String id,
-      String state,
-      List<String> messages,
-      @Nullable String problem,
-      @Nullable String cost) {}
+  record Result(String id, String state, List<String> messages, @Nullable String problem) {}
 
   private final Duration timeout;
   private final Runnable afterEach;
@@ -112,72 +93,25 @@ final class FollowedChanges implements AutoCloseable {
   }
 
   private void run(PageChange change, Progress progress, Consumer<String> log) {
-    State state = State.FAILED;
+    Ending ending = Ending.FAILED;
     String problem = PageFiles.text("internal");
-    String cost = null;
     try {
       ChangeExecution execution = change.awaiting(timeout, log.andThen(progress::add));
       try {
         execution.run(change.awaited());
-        problem = LateFailures.of(change);
-        state = problem == null ? State.DONE : State.FAILED;
-        cost = problem == null ? null : cost(change);
+        problem = null;
       } catch (HaException e) {
         problem = String.valueOf(e.getMessage());
         log.accept(problem);
-        if (e instanceof ChangeRefusedException) {
-          state = State.REFUSED;
-        } else if (execution.goesOn()) {
-          state = State.UNFINISHED;
-        } else {
-          cost = cost(change);
-        }
       }
+      ending = execution.ending();
     } catch (RuntimeException e) {
       LOG.warn("the page could not follow a change", e);
     } finally {
       afterEach.run();
-      progress.end(state, problem, cost);
+      progress.end(ending, problem);
       change.session.release();
     }
-  }
-
-  /**
-   * Returns a sentence that names the resources which a failed change has stopped or restarted, or
-   * null if there are none. The user needs this sentence because the change's error message does
-   * not name those resources.
-   */
-  private static @Nullable String cost(PageChange change) {
-    Set<List<Object>> left = new HashSet<>();
-    try {
-      for (ClusterStatus.ResourceStatus now : change.session.client.view().status().resources()) {
-        left.addAll(activations(now));
-      }
-    } catch (HaException e) {
-      return PageFiles.text("unknownCost");
-    }
-    List<String> names =
-        change.before.status().resources().stream()
-            .filter(before -> !left.containsAll(activations(before)))
-            .map(ClusterStatus.ResourceStatus::id)
-            // List plain services first, because the list is cut short and shards could fill it.
-            .sorted((one, other) -> Boolean.compare(one.contains(":"), other.contains(":")))
-            .toList();
-    if (names.isEmpty()) {
-      return null;
-    }
-    int more = names.size() - MAX_NAMES;
-    return more <= 0
-        ? PageFiles.text("cost", String.join(", ", names))
-        : PageFiles.text(
-            "costOfMany", String.join(", ", names.subList(0, MAX_NAMES)), String.valueOf(more));
-  }
-
-  private static List<List<Object>> activations(ClusterStatus.ResourceStatus resource) {
-    return resource.active().stream()
-        .filter(one -> one.phase() == ClusterStatus.Phase.STARTED)
-        .map(one -> List.<Object>of(resource.id(), one.node(), one.fencingToken()))
-        .toList();
   }
 
   /**
@@ -203,9 +137,8 @@ final class FollowedChanges implements AutoCloseable {
     final String author;
     private final List<String> messages = new ArrayList<>();
     private int omitted;
-    private State state = State.GOING;
+    private @Nullable Ending ending;
     private @Nullable String problem;
-    private @Nullable String cost;
 
     Progress(String author) {
       this.author = author;
@@ -219,10 +152,9 @@ final class FollowedChanges implements AutoCloseable {
       }
     }
 
-    synchronized void end(State state, @Nullable String problem, @Nullable String cost) {
-      this.state = state;
+    synchronized void end(Ending ending, @Nullable String problem) {
+      this.ending = ending;
       this.problem = problem;
-      this.cost = cost;
     }
 
     synchronized Result result() {
@@ -230,7 +162,8 @@ final class FollowedChanges implements AutoCloseable {
       if (omitted > 0) {
         shown.add(MAX_MESSAGES / 2, PageFiles.text("omittedSteps", String.valueOf(omitted)));
       }
-      return new Result(id, state.name().toLowerCase(Locale.ROOT), shown, problem, cost);
+      String state = ending == null ? "going" : ending.name().toLowerCase(Locale.ROOT);
+      return new Result(id, state, shown, problem);
     }
   }
 }

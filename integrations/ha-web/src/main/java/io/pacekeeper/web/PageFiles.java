@@ -1,22 +1,19 @@
 package io.pacekeeper.web;
 
-import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonObject;
+import io.pacekeeper.store.json.JsonReader;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The files of the page, which are all in this jar. */
 final class PageFiles {
-  /** Leaves out what is null or empty, as the released answers of the page's routes do. */
-  static final ObjectMapper JSON =
-      new ObjectMapper().setDefaultPropertyInclusion(JsonInclude.Include.NON_EMPTY);
-
   private static final Pattern NAME = Pattern.compile("[a-z]+\\.(html|css|js|json|svg)");
   private static final Map<String, String> TYPES =
       Map.of(
@@ -31,7 +28,7 @@ final class PageFiles {
           "svg",
           "image/svg+xml");
   private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
-  private static final JsonNode TEXTS = texts();
+  private static final JsonObject TEXTS = texts();
 
   private PageFiles() {}
 
@@ -48,13 +45,13 @@ final class PageFiles {
 
   static String text(String key, String... values) {
     return PLACE
-        .matcher(TEXTS.required(key).asText())
+        .matcher(JsonReader.of(TEXTS).text(key))
         .replaceAll(place -> Matcher.quoteReplacement(values[Integer.parseInt(place.group(1))]));
   }
 
-  private static JsonNode texts() {
+  private static JsonObject texts() {
     try (InputStream in = PageFiles.class.getResourceAsStream("texts.json")) {
-      return JSON.readTree(in);
+      return DocumentFormat.parse(Objects.requireNonNull(in).readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

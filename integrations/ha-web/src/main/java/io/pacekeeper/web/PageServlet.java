@@ -1,17 +1,15 @@
 package io.pacekeeper.web;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.pacekeeper.api.ChangeRefusedException;
 import io.pacekeeper.api.ChangeRefusedException.Reason;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.store.json.JsonObject;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -19,7 +17,6 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,10 +29,8 @@ import org.slf4j.LoggerFactory;
  * <p>The page updates itself, and loads nothing from other sites. If the cluster has jobs, an open
  * tab makes the server read all checkpoints every few seconds.
  *
- * <p>There are two ways to request a change. The page posts it to {@code /begin}, and polls {@code
- * /result} until the change has ended. A script can post it to {@code /change}, which blocks for as
- * long as the same {@code pk} command would. Either way, the change is refused if it would no
- * longer do what its preview showed.
+ * <p>The page posts a change to {@code /begin}, and polls {@code /result} until the change has
+ * ended. The change is refused if it would no longer do what its preview showed.
  *
  * <p>See {@code docs/design/commands.md#the-web-page}.
  */
@@ -147,20 +142,19 @@ final class PageServlet extends HttpServlet {
               response,
               view(session.get())
                   .explain(Objects.requireNonNullElse(request.getParameter("resource"), "")));
-      case "POST /preview", "POST /change", "POST /begin" ->
-          change(path, session.get(), request, caller, response);
+      case "POST /preview" -> send(response, preview(session.get(), request));
+      case "POST /begin" -> send(response, begin(session.get(), request, caller));
       case "GET /result" -> {
         String id = Objects.requireNonNullElse(request.getParameter("id"), "");
         send(response, changes.result(id, session.get().author()));
       }
       case "POST /login" -> {
-        JsonNode login = body(request);
+        JsonObject login = body(request);
         setCookie(
             request,
             caller,
             response,
-            sessions.logIn(
-                login.path("user").asText(), login.path("password").asText(), caller.address()));
+            sessions.logIn(login.text("user"), login.text("password"), caller.address()));
       }
       case "POST /logout" -> setCookie(request, caller, response, "");
       default -> PageFiles.send(path.length() <= 1 ? "index.html" : path.substring(1), response);
@@ -189,40 +183,27 @@ final class PageServlet extends HttpServlet {
     return shown == null || snapshot.problem() != null ? session.client.view() : shown;
   }
 
-  private void change(
-      String path,
-      Session session,
-      HttpServletRequest request,
-      Caller caller,
-      HttpServletResponse response)
+  private static PageChange.Preview preview(Session session, HttpServletRequest request)
       throws IOException {
     request.setAttribute(Viewer.class.getName(), session.author());
-    boolean confirmed = !path.equals("/preview");
-    if (confirmed && !session.mayChange) {
-      throw new Refusal(HttpServletResponse.SC_FORBIDDEN, "readOnly");
-    }
-    JsonNode body = body(request);
-    PageChange change = new PageChange(session, body);
-    PageChange.Preview preview =
-        confirmed ? change.requireSeen(body.path("digest").asText()) : change.preview();
-    String by = " (by " + session.author() + " from " + caller.name() + ")";
-    Consumer<String> log = message -> LOG.info("{}", line(message + by));
-    if (path.equals("/begin")) {
-      send(response, changes.begin(change, log));
-      return;
-    } else if (confirmed) {
-      change.apply(log);
-    }
-    send(response, preview);
+    return new PageChange(session, body(request)).preview();
   }
 
-  private static JsonNode body(HttpServletRequest request) throws IOException {
-    try {
-      return PageFiles.JSON.readTree(request.getInputStream().readNBytes(MAX_BODY_BYTES));
-    } catch (JsonProcessingException | CharConversionException e) {
-      // Its message could quote a password.
-      throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
+  private FollowedChanges.Result begin(Session session, HttpServletRequest request, Caller caller)
+      throws IOException {
+    request.setAttribute(Viewer.class.getName(), session.author());
+    if (!session.mayChange) {
+      throw new Refusal(HttpServletResponse.SC_FORBIDDEN, "readOnly");
     }
+    JsonObject body = body(request);
+    PageChange change = new PageChange(session, body);
+    change.requireSeen(body.text("digest"));
+    String by = " (by " + session.author() + " from " + caller.name() + ")";
+    return changes.begin(change, message -> LOG.info("{}", line(message + by)));
+  }
+
+  private static JsonObject body(HttpServletRequest request) throws IOException {
+    return PageJson.request(request.getInputStream().readNBytes(MAX_BODY_BYTES));
   }
 
   /** Browsers share cookies between the ports of a host. */
@@ -257,7 +238,7 @@ final class PageServlet extends HttpServlet {
   }
 
   private static void send(HttpServletResponse response, Object value) throws IOException {
-    sendJson(response, PageFiles.JSON.writeValueAsString(value));
+    sendJson(response, PageJson.answer(value));
   }
 
   private static void sendJson(HttpServletResponse response, String json) throws IOException {

@@ -1,6 +1,5 @@
 package io.pacekeeper.web;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.pacekeeper.core.admin.AddClaim;
 import io.pacekeeper.core.admin.AskNodes;
 import io.pacekeeper.core.admin.BanResource;
@@ -12,6 +11,7 @@ import io.pacekeeper.core.admin.RestartResource;
 import io.pacekeeper.core.admin.RunJob;
 import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.jobs.engine.AwaitedRuns;
+import io.pacekeeper.store.json.JsonObject;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,18 +26,19 @@ final class PageVerbs {
    * Without {@code minutes}, a change lasts until somebody ends it. A move is sticky unless the
    * request says otherwise, because scripts rely on that; the dialog does say otherwise.
    */
-  static Verb of(JsonNode request) {
-    String resource = request.path("resource").asText();
-    String node = request.path("node").asText();
-    String reason = request.path("reason").asText();
-    String minutes = request.path("minutes").asText("");
+  static Verb of(JsonObject request) {
+    String resource = request.text("resource");
+    String node = request.text("node");
+    String reason = request.text("reason");
+    String minutes = request.text("minutes");
     if (!minutes.matches("\\d{0,8}")) {
       throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
     }
     Duration length = minutes.matches("0*") ? null : Duration.ofMinutes(Long.parseLong(minutes));
-    return switch (request.path("verb").asText()) {
+    return switch (request.text("verb")) {
       case "move" ->
-          new MoveResource(resource, node, request.path("sticky").asBoolean(true), length);
+          new MoveResource(
+              resource, node, PageJson.flag(request, "sticky", /* absent= */ true), length);
       case "ban" -> new BanResource(resource, node, length);
       case "clear" -> new ClearMoves(resource, null);
       case "disable" -> new AddClaim(Claimable.DISABLED, List.of(resource), null, reason, length);
@@ -45,23 +46,23 @@ final class PageVerbs {
       case "restart" -> new RestartResource(resource);
       case "trigger" -> new AskNodes.Trigger(resource);
       case "runDue" ->
-          new RunJob(resource, new AwaitedRuns.Watches())
-              .ofOpen(time(request.path("due").asText()));
+          new RunJob(resource, new AwaitedRuns.Watches()).ofOpen(time(request.text("due")));
       case "runOpen" -> new RunJob(resource, new AwaitedRuns.Watches()).ofOpen(null);
       case "cleanup" -> AskNodes.cleanup(resource, null);
       case "standby" -> new AddClaim(Claimable.STANDBY, List.of(node), null, reason, length);
       case "unstandby" -> end(Claimable.STANDBY, node, request);
+      case "unmaintenance" -> end(Claimable.NODE_MAINTENANCE, node, request);
       default -> throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
     };
   }
 
   /**
-   * Returns the command that ends a standby, disable or pause. As in {@code pk}, it ends only the
-   * caller's own request, unless the HTTP request names another owner or everybody.
+   * Returns the command that ends a standby, maintenance, disable or pause. As in {@code pk}, it
+   * ends only the caller's own request, unless the HTTP request names another owner or everybody.
    */
-  private static Verb end(Claimable state, String name, JsonNode request) {
-    String owner = request.path("owner").asText("");
-    boolean everybody = request.path("everybody").asBoolean();
+  private static Verb end(Claimable state, String name, JsonObject request) {
+    String owner = request.text("owner");
+    boolean everybody = PageJson.flag(request, "everybody", /* absent= */ false);
     if (everybody && !owner.isEmpty()) {
       throw new Refusal(HttpServletResponse.SC_BAD_REQUEST, "badRequest");
     }

@@ -1,13 +1,14 @@
 package io.pacekeeper.web;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.jobs.engine.CronSchedule;
 import io.pacekeeper.jobs.engine.JobHistory;
 import io.pacekeeper.jobs.engine.JobOverview;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.StatusJson;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
@@ -24,23 +25,7 @@ final class RecentJobs {
 
   private record Read(List<SavedCheckpoints> all, long atNanos) {}
 
-  /**
-   * A job in the list.
-   *
-   * @param failures the number of failures since the last success, or 0 if a cleanup has
-   *     acknowledged them
-   */
-  record Row(@JsonUnwrapped JobOverview job, long failures, List<JobSpan> spans) {
-    static Row of(JobHistory history, Instant now) {
-      JobStatus status = history.job().status();
-      return new Row(
-          history.job(),
-          status == null ? 0 : JobOverview.unacknowledgedFailures(status, history.ledger()),
-          JobSpan.of(history, now));
-    }
-  }
-
-  record Details(Row job, JobLedger ledger) {}
+  record Details(JsonObject job, JobLedger ledger) {}
 
   private volatile @Nullable Read last;
 
@@ -51,7 +36,7 @@ final class RecentJobs {
         JobOverview.histories(
                 view.status().at(now), view.cib().resources(), () -> checkpoints(client))
             .stream()
-            .map(one -> Row.of(one, now))
+            .map(one -> row(one, now))
             .toList());
   }
 
@@ -62,8 +47,21 @@ final class RecentJobs {
     Instant now = Instant.now();
     return JobOverview.histories(view.status().at(now), view.cib().resources(), saved).stream()
         .findFirst()
-        .map(one -> StatusJson.line(new Details(Row.of(one, now), one.ledger())))
+        .map(one -> StatusJson.line(new Details(row(one, now), one.ledger())))
         .orElseThrow(() -> new Refusal(HttpServletResponse.SC_NOT_FOUND, "unknownName", id));
+  }
+
+  /**
+   * Returns a job with its failures since the last success, unless a cleanup has acknowledged them.
+   */
+  private static JsonObject row(JobHistory history, Instant now) {
+    JobStatus status = history.job().status();
+    return StatusJson.fields(history.job())
+        .put(
+            "failures",
+            status == null ? 0 : JobOverview.unacknowledgedFailures(status, history.ledger()))
+        .put("schedule", status == null ? null : CronSchedule.shown(status.schedule()))
+        .put("spans", JobSpan.of(history, now));
   }
 
   private List<SavedCheckpoints> checkpoints(ClusterClient client) {

@@ -1,6 +1,7 @@
 package io.pacekeeper.web;
 
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.runtime.file.LocalUser;
 import io.pacekeeper.store.ClusterClient;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ final class Session {
 
   /** Returns the name that changes are noted under. */
   String author() {
-    return user == null ? System.getProperty("user.name") : user;
+    return user == null ? LocalUser.name() : user;
   }
 
   /** Returns whether the store refuses every change to this user, as it said last. */

@@ -1,14 +1,13 @@
 // Replaces the pk commands in a warning or an explanation with the page's own buttons, and keeps the text around them.
-import { button, having, text } from './dom.js';
-import { offer } from './dialogs.js';
-import { showRuns } from './runs.js';
+import { button, having, text, withTimeHints } from './dom.js';
+import { offer, show } from './dialogs.js';
 import { mayChange, resources, state } from './state.js';
 
 // Matches a pk command. One with --owner gets a button too, because the preview lets the viewer choose whose request ends.
 const COMMAND = /((?:\b(?:run|use) )?pk (?:job|resource|node) \w+(?: (?!(?:and|or)\b)[^\s,;]+)?(?: --due TIME| --owner (?:'[^']*'|[^\s,;]+)| --[\w-]+)*)/;
 const OWNER = / --owner (?:'[^']*'|\S+)| --everybody/;
 
-const runs = label => id => having(button('button.link', text(label), () => showRuns(id)), { value: id });
+const runs = label => id => having(button('button.link', text(label), () => show('job', id)), { value: id });
 // For a read-only viewer, offer() returns no button, so the command stays as text.
 const change = (label, verb = label) => resource => offer(label, { verb, resource }, label);
 
@@ -29,16 +28,22 @@ const OF_RESOURCES = {
   'resource clear': change('clear'),
 };
 
-/** Returns the button for a pk command, if it has one. With `named`, the label names the resource, because an explanation may advise changing another one. */
-function buttonFor(command, named) {
+// The warning about these names its job just before the advice.
+const OF_OPEN_TIMES = ['job run --open', 'resource cleanup'];
+
+/** Returns the button for a pk command, if it has one. Its label names the subject, because advice may be about another resource, or several nodes. */
+function buttonFor(command, inDetails) {
   const [noun, verb, id, ...options] = command.replace(/^(run |use )?pk /, '').replace(OWNER, '').replace(' TIME', '').split(' ');
   const key = [noun, verb, ...options].join(' ');
-  if (!id) return named && key === 'resource move' && mayChange() && text('useMove');
+  if (!id) return inDetails && key === 'resource move' && mayChange() && text('useMove');
   const isKnown = resources().some(row => [row.id, row.id.split(':')[0], row.group?.name].includes(id));
-  const found = key === 'node unstandby'
-    ? offer('unstandby.button', { verb, node: id })
-    : (state.jobs?.has(id) && OF_JOBS[key]?.(id)) || (isKnown && OF_RESOURCES[key]?.(id));
-  return found && named && found.title ? having(found, { textContent: found.title.replace(/\?$/, '') }) : found;
+  const isJob = state.jobs?.has(id);
+  const found = ['node unstandby', 'node unmaintenance'].includes(key)
+    ? offer(`${verb}.button`, { verb, node: id })
+    : (isJob && OF_JOBS[key]?.(id)) || (isKnown && OF_RESOURCES[key]?.(id));
+  const isNamed = inDetails || !(isJob && OF_OPEN_TIMES.includes(key));
+  return found && isNamed && found.title ? having(found, { textContent: found.title.replace(/\?$/, '') }) : found;
 }
 
-export const withButtons = (advice, named) => advice.split(COMMAND).map((part, index) => (index % 2 && buttonFor(part, named)) || part);
+export const withButtons = (advice, inDetails) =>
+  advice.split(COMMAND).map((part, index) => (index % 2 && buttonFor(part, inDetails)) || withTimeHints(part));

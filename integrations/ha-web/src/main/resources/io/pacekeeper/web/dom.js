@@ -27,7 +27,7 @@ export function el(name, ...children) {
   const [tag, ...classes] = name.split('.');
   const element = document.createElement(tag);
   if (classes.length) element.className = classes.join(' ');
-  element.append(...children.flat(Infinity).filter(Boolean).map(child => typeof child === 'string' ? withLocalTimes(child) : child));
+  element.append(...children.flat(Infinity).filter(Boolean));
   return element;
 }
 
@@ -74,17 +74,15 @@ export function exactTime(at) {
   return isNaN(date) ? at : (date.getMilliseconds() ? withMillis : withSeconds).format(date);
 }
 
-// Matches the server's times, 2026-03-01T02:00:00Z or 2026-03-01 02:00:00 UTC, except after a command's option, which the viewer may copy.
-const SERVER_TIME = /(?<![\d+]|--[a-z]+[ =])(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)(?:\.\d+)?(?:Z| UTC|([+-]\d\d:\d\d))(?:\[[\w/+-]+])?/g;
+export const dueTimes = ({ first, last, count }) => first === last ? exactTime(first) : text('range', count, exactTime(first), exactTime(last));
 
-/** Converts the times in a sentence to the viewer's time zone. All text of the page passes through this function. */
-export function withLocalTimes(sentence) {
-  return sentence.replace(SERVER_TIME, (written, day, hour, offset) => {
-    const date = new Date(`${day}T${hour}${offset ?? 'Z'}`);
-    return isNaN(date) ? written : withSeconds.format(date);
-  });
-}
+const UTC_TIME = /(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z)/;
 
+/** A sentence of the cluster may quote a user's error or reason, so its times stay as they are written. Their tooltips have the viewer's time. */
+export const withTimeHints = sentence =>
+  sentence.split(UTC_TIME).map((part, index) => index % 2 ? having(el('time', part), { title: exactTime(part) }) : part);
+
+export const since = (sentence, at) => at ? text('problemSince', sentence, time(at)) : sentence;
 export const ending = ({ until }) => until ? text('until', time(until)) : text('noEnd');
 export const claims = all => all.map(claim =>
   el('small', `${text('claim', claim.owner)}, ${ending(claim)}`, claim.reason && `: ${claim.reason}`));
@@ -117,6 +115,8 @@ export function counted(state, number) {
 
 const isAlive = place => place.confirmed && ['started', 'starting', 'stopping'].includes(place.phase);
 export const isDown = row => row.instances.some(count => count.active < count.wanted) && !row.active.some(isAlive);
+export const placeState = ({ confirmed, phase, role }) => !confirmed ? 'unknown' : phase === 'started' ? role : phase;
+export const shownState = (row, place) => row.job && placeState(place) === 'started' ? 'scheduled' : placeState(place);
 export const inStandby = node => node.standby || Boolean(node.standbyBy);
 export const failureText = one => text('failure', text(one.operation), one.resource, one.node, time(one.at), one.reason);
 export const nodeStates = node => [

@@ -31,12 +31,12 @@ function reveal(inView) {
   if (inView && activeElement.matches(CONTROLS) && activeElement.matches(':focus-visible')) activeElement.scrollIntoView({ block: 'nearest' });
 }
 
-/** Focuses the replacement of the remembered control, or else its neighbour, or else an enclosing element. */
+/** Focuses the replacement of the remembered control, or else its neighbour, or else an enclosing element. A neighbour that makes another change never gets it. */
 function restore({ scopes, index, name, inView }) {
   const controls = controlsOf(byId(scopes[0]));
   const same = controls.filter(control => nameOf(control) === name);
   const neighbour = controls[Math.min(index, controls.length - 1)];
-  const heir = [same.includes(neighbour) && neighbour, ...same, neighbour, ...scopes.map(byId), byId('name')].find(one => one && isShown(one));
+  const heir = [same.includes(neighbour) && neighbour, ...same, !neighbour?.dataset.control && neighbour, ...scopes.map(byId), byId('name')].find(one => one && isShown(one));
   if (!heir.matches(CONTROLS)) heir.tabIndex = -1;
   heir.focus({ preventScroll: true });
   reveal(inView);
@@ -55,6 +55,8 @@ function check() {
 function makeRoom() {
   const { style } = document.documentElement;
   style.scrollPaddingTop = `${byId('connection').offsetHeight + 8}px`;
+  style.setProperty('--banner', `${byId('connection').offsetHeight}px`);
+  style.setProperty('--header', `${byId('grid').tHead.offsetHeight}px`);
   style.scrollPaddingBottom = `${byId('results').offsetHeight + 8}px`;
   reveal(topLayer() === document.body && places.get(document.body)?.inView);
 }
@@ -68,4 +70,5 @@ export function keepFocus() {
   new MutationObserver(check).observe(document.body, { subtree: true, childList: true, attributeFilter: ['hidden', 'open'] });
   const banners = new ResizeObserver(makeRoom);
   ['connection', 'results'].forEach(id => banners.observe(byId(id)));
+  banners.observe(byId('grid').createTHead());
 }

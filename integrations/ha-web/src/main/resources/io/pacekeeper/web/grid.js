@@ -1,6 +1,6 @@
 // Resources by nodes. A large cluster is shown a page at a time, with its problems first.
-import { INFINITY, badge, button, byId, byName, claims, counted, el, ending, fill, having, isDown, nodeStates, text, time } from './dom.js';
-import { showNode, showResource } from './dialogs.js';
+import { INFINITY, badge, button, byId, byName, claims, counted, el, ending, fill, having, isDown, nodeStates, placeState, shownState, text, time } from './dom.js';
+import { show } from './dialogs.js';
 import { fold, folded } from './shards.js';
 import { isListedJob, resources, rests, state } from './state.js';
 
@@ -45,8 +45,6 @@ function blocks() {
     .sort((a, b) => (paged && b.trouble - a.trouble) || byName(a.name, b.name));
 }
 
-const placeState = ({ confirmed, phase, role }) => !confirmed ? 'unknown' : phase === 'started' ? role : phase;
-
 /** Returns one badge for each state of some shards, with their number. */
 function counts(places, failures) {
   const states = places.map(placeState);
@@ -55,9 +53,8 @@ function counts(places, failures) {
 }
 
 function details(row, places, failures) {
-  const shown = place => row.job && placeState(place) === 'started' ? 'scheduled' : placeState(place);
   return [
-    ...places.map(place => [badge(shown(place)), place.unmonitoredPrimary && badge('unmonitored'), place.since && el('small', text(placeState(place) === 'started' ? 'since' : 'activeSince', time(place.since)))]),
+    ...places.map(place => [badge(shownState(row, place)), place.unmonitoredPrimary && badge('unmonitored'), place.since && el('small', text(placeState(place) === 'started' ? 'since' : 'activeSince', time(place.since)))]),
     ...failures.map(failure => badge(failure.failcount >= INFINITY ? 'cannotRun' : 'failures', failure.failcount)),
   ];
 }
@@ -91,7 +88,7 @@ function kindOf(row, redraw) {
 }
 
 function line(row, nodes, redraw) {
-  const name = el('th', button('button.link', row.id, () => showResource(row.id)), kindOf(row, redraw),
+  const name = el('th', button('button.link', row.id, () => show('resource', row.id)), kindOf(row, redraw),
     row.active.length === 1 && el('span.home', row.active[0].node),
     isDown(row) && badge('down'), rests(row) && badge(rests(row)), row.idleBecause && el('small', row.idleBecause),
     claims(row.stoppedClaims), claims(row.maintenanceClaims));
@@ -111,7 +108,7 @@ export function drawGrid(redraw) {
   const all = blocks();
   const shown = all.slice(0, limit);
   const column = (...content) => having(el('th', content), { scope: 'col' });
-  const columns = nodes.map(node => column(button('button.link', node.name, () => showNode(node.name)), nodeStates(node)));
+  const columns = nodes.map(node => column(button('button.link', node.name, () => show('node', node.name)), nodeStates(node)));
   // Jobs have a table of their own, so only the nodes are left to show here.
   const onlyNodes = resources().length > 0 && resources().every(isListedJob);
   fill(byId('grid-title'), text(onlyNodes ? 'nodes' : 'resources'));

@@ -1,7 +1,7 @@
 // The scheduled jobs. Their runs are not among the server's events, so the page asks for them.
 import { ask, badge, button, byId, claims, el, ending, fill, having, text, time } from './dom.js';
-import { offer, refreshRuns } from './dialogs.js';
-import { isPaused, jobStates, nextRun, showRuns } from './runs.js';
+import { offer, refreshRuns, show } from './dialogs.js';
+import { isPaused, jobStates, nextRun } from './runs.js';
 import { resources, state } from './state.js';
 
 const ASK_EVERY_MS = 2500;
@@ -26,7 +26,7 @@ function row(job) {
   const result = last?.ended ? last.result : !job.node && 'interrupted';
   const verbs = isPaused(job) ? { resume: 'enable' } : { ...(due ? { runAgain: 'runDue' } : { trigger: 'trigger' }), pause: 'disable' };
   return having(el('tr',
-    having(el('th', button('button.link', resource, () => showRuns(resource)), el('small', status?.schedule ?? job.problem)), { scope: 'row' }),
+    having(el('th', button('button.link', resource, () => show('job', resource)), el('small', job.schedule ?? job.problem)), { scope: 'row' }),
     el('td', jobStates(job), el('small', job.node), placement(resourceOf(job))),
     el('td', last && [text('lastRun', time(last.began)), result && badge(result)],
       lastFailure && el('small', text('lastFailure', lastFailure.causes.at(-1) ?? text(lastFailure.result)))),

@@ -1,10 +1,13 @@
 // Follows the server's events, and has the parts of the page drawn.
 import { ask, button, byId, el, fill, having, text, time } from './dom.js';
-import { closeDialogs, refreshDialogs, refreshResults } from './dialogs.js';
+import { closeDialogs, defineDetails, refreshDialogs, refreshResults } from './dialogs.js';
 import { keepFocus } from './focus.js';
 import { drawGrid } from './grid.js';
 import { drawJobs, refreshJobs } from './jobs.js';
+import { nodeDetails } from './node.js';
+import { resourceDetails } from './resource.js';
 import { showResults } from './results.js';
+import { jobDetails } from './runs.js';
 import { mayChange, state } from './state.js';
 import { drawSummary } from './summary.js';
 import { drawTimeline } from './timeline.js';
@@ -99,7 +102,8 @@ function showLogin() {
   state.parts = new Map();
   seenAt = undefined;
   showResults(null, resultChanged);
-  ['viewer', 'health', 'remedy', 'facts', 'problems', 'grid', 'timeline', 'events'].forEach(id => fill(byId(id)));
+  ['viewer', 'health', 'remedy', 'facts', 'problems', 'timeline', 'events'].forEach(id => fill(byId(id)));
+  fill(byId('grid'), el('thead'));
   draw();
   document.title = text('logIn');
   byId('login').hidden = false;
@@ -117,6 +121,7 @@ byId('login').onsubmit = event => {
 document.querySelectorAll('[data-text]').forEach(element => fill(element, text(element.dataset.text)));
 Object.assign(byId('filter'), { placeholder: text('filter'), ariaLabel: text('filter'), oninput: draw });
 byId('to-history').onclick = showHistory;
+defineDetails({ resource: resourceDetails, node: nodeDetails, job: jobDetails });
 keepFocus();
 fill(byId('connection'), el('p', text('connecting')));
 connect();

@@ -34,11 +34,11 @@ export function dismiss(result) {
 }
 
 function resultOf(result) {
-  const { title, at, state, problem, cost, messages, lost } = result;
+  const { title, at, state, problem, messages, lost } = result;
   const close = having(button('button', text('dismiss'), () => dismiss(result)), { value: result.key });
   return el('div.result',
     el('div', el('p', badge(`result.${state}`), ' ', el('strong', title), ' ', el('span.quiet', time(at))),
-      problem && el('p', problem), cost && el('p', cost), lost && el('p.warn', text('lostResult', lost)),
+      problem && el('p', problem), lost && el('p.warn', text('lostResult', lost)),
       messages && el(problem ? 'small' : 'p', messages.join(' · ')),
       ['going', 'unfinished', 'unknown'].includes(state) && el('small', text(`result.${state}.help`))),
     !isGoing(result) && close);

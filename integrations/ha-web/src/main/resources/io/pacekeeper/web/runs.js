@@ -1,6 +1,6 @@
 // The details of a job: its open due times and its last runs.
-import { ask, badge, button, el, exactTime, having, text, time, zonedTime } from './dom.js';
-import { offer, show, showResource } from './dialogs.js';
+import { ask, badge, button, dueTimes, el, exactTime, having, text, time, zonedTime } from './dom.js';
+import { offer, show } from './dialogs.js';
 import { state as page } from './state.js';
 
 /** Also checks the target role, because a job that was paused during a run is shown as running until that run ends. */
@@ -53,36 +53,32 @@ function runs(all) {
     run.causes.length > 0 && el('div.causes', run.causes.map((cause, index) => el('p', index ? text('causedBy', cause) : cause))))));
 }
 
-const range = ({ first, last, count }) => first === last ? exactTime(first) : text('range', count, exactTime(first), exactTime(last));
-
-const spans = (title, all) => all.length > 0 && el('section', el('h3', text(title)), all.map(span => el('p.quiet', range(span))));
+const spans = (title, all) => all.length > 0 && el('section', el('h3', text(title)), all.map(span => el('p.quiet', dueTimes(span))));
 
 function openTimes(job, { open, unlisted }) {
   const [resource, paused] = [job.id, isPaused(job)];
   const mayRun = times => !times.requested && !paused;
   const line = times => el('li',
-    el('div', el('p', range(times)), badge(times.reason), times.reason === 'withheld' && el('small', text('withheld.help')),
+    el('div', el('p', dueTimes(times)), badge(times.reason), times.reason === 'withheld' && el('small', text('withheld.help')),
       times.requested && el('small', text('requested'))),
     mayRun(times) && el('div.buttons', offer(times.count > 1 ? 'runOldest' : 'runDue', { verb: 'runDue', resource, due: times.first })));
   return el('section.open', el('div.title', el('h3', text('openTimes')),
     el('div.buttons', open.some(mayRun) && offer('runOpen', { verb: 'runOpen', resource }),
       !paused && offer('drop', { verb: 'cleanup', resource }, 'drop'))),
-    el('ul.cases', unlisted && el('li', el('div', el('p', range(unlisted)), badge('unlisted'), el('small', text('unlisted.help')))), open.map(line)),
+    el('ul.cases', unlisted && el('li', el('div', el('p', dueTimes(unlisted)), badge('unlisted'), el('small', text('unlisted.help')))), open.map(line)),
     paused && el('p.quiet', text('openTimes.paused')));
 }
 
-export function showRuns(id) {
-  show(id, async () => {
-    const { job, ledger } = await ask(`job?${new URLSearchParams({ id })}`);
-    const placement = el('p', button('button.link', text('placement'), () => showResource(id)));
-    if (!job.status) return [el('p.bad', job.problem), placement];
-    const { lastFailure } = ledger;
-    const isOlder = lastFailure && !ledger.runs.some(run => run.began === lastFailure.began);
-    return [el('div.states', jobStates(job)), el('p.quiet', [job.node, job.status.schedule, nextRun(job)].filter(Boolean).join(' · ')),
-      placement, job.openCount > 0 && openTimes(job, ledger),
-      el('section', el('h3', text('runs')), ledger.runs.length ? runs(ledger.runs) : el('p', text('noRuns'))),
-      isOlder && el('section', el('h3', text('olderFailure')), runs([lastFailure])),
-      spans('skippedTimes', ledger.skipped), spans('droppedTimes', ledger.dropped),
-      ledger.turnedOff.map(off => el('p.quiet', text('turnedOff', time(off.from), time(off.until))))];
-  }, true);
+export async function jobDetails(id) {
+  const { job, ledger } = await ask(`job?${new URLSearchParams({ id })}`);
+  const placement = el('p', button('button.link', text('placement'), () => show('resource', id)));
+  if (!job.status) return [el('p.bad', job.problem), placement];
+  const { lastFailure } = ledger;
+  const isOlder = lastFailure && !ledger.runs.some(run => run.began === lastFailure.began);
+  return [el('div.states', jobStates(job)), el('p.quiet', [job.node, job.schedule, nextRun(job)].filter(Boolean).join(' · ')),
+    placement, job.openCount > 0 && openTimes(job, ledger),
+    el('section', el('h3', text('runs')), ledger.runs.length ? runs(ledger.runs) : el('p', text('noRuns'))),
+    isOlder && el('section', el('h3', text('olderFailure')), runs([lastFailure])),
+    spans('skippedTimes', ledger.skipped), spans('droppedTimes', ledger.dropped),
+    ledger.turnedOff.map(off => el('p.quiet', text('turnedOff', time(off.from), time(off.until))))];
 }

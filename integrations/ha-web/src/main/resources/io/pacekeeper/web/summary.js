@@ -1,27 +1,22 @@
 // The top of the page: the health, and what is wrong since when.
-import { ZONE, badge, button, byId, byName, claims, el, failureText, fill, having, isDown, text, time } from './dom.js';
+import { ZONE, badge, button, byId, byName, claims, el, failureText, fill, having, isDown, since, text, time, withTimeHints } from './dom.js';
 import { withButtons } from './advice.js';
-import { showResource } from './dialogs.js';
+import { show } from './dialogs.js';
+import { absence } from './node.js';
 import { resources, state } from './state.js';
 
 const MAX_PROBLEMS = 5;
 
-const since = (sentence, at) => at ? text('problemSince', sentence, time(at)) : sentence;
 const some = (all, line) =>
   [all.slice(0, MAX_PROBLEMS).map(line), all.length > MAX_PROBLEMS && el('li.quiet', text('andMore', all.length - MAX_PROBLEMS))];
 
-const whyButton = row => having(button('button.link', text('whyAndHelp'), () => showResource(row.id)), { value: row.id });
+const whyButton = row => having(button('button.link', text('whyAndHelp'), () => show('resource', row.id)), { value: row.id });
 
 function resourceProblem(row) {
   const gap = row.spans.findLast(span => !span.node && !span.until);
   const failure = [...row.failures].sort((a, b) => Date.parse(a.at) - Date.parse(b.at)).at(-1);
   return el('li', isDown(row) && el('strong', `${since(text('isDown', row.id), gap?.from)}. `), failure && `${failureText(failure)}. `,
     whyButton(row));
-}
-
-function nodeProblem(node) {
-  return el('li', el('strong', `${since(text('nodeIs', node.name, text(node.membership)), node.awaySince)}. `),
-    node.waitsFor ? text('waitsFor', node.waitsFor) : text(`${node.membership}.help`));
 }
 
 export function drawSummary() {
@@ -33,7 +28,7 @@ export function drawSummary() {
   fill(byId('name'), head.cluster);
   const { diagnosis } = head;
   const cause = diagnosis?.since ? text('causeSince', diagnosis.cause, time(diagnosis.since)) : diagnosis?.cause;
-  fill(byId('health'), state.problem ? `${text('unknownHealth')}.` : [badge(head.health), `: ${cause ?? text(head.maintenanceMode ? 'unwatched' : 'allRun')}.`]);
+  fill(byId('health'), state.problem ? `${text('unknownHealth')}.` : [badge(head.health), withTimeHints(`: ${cause ?? text(head.maintenanceMode ? 'unwatched' : 'allRun')}.`)]);
 
   const { lastChange: change, dc } = head;
   const fact = (name, value) => el('div', el('dt', text(name)), el('dd', value));
@@ -51,6 +46,6 @@ export function drawSummary() {
   const single = !state.problem && head.problems.length === 1 && troubled.length + away.length + warnings.length - rollouts.length === 1;
   fill(byId('remedy'), !state.problem && diagnosis && [withButtons(diagnosis.remedy), '.', single && troubled.map(row => [' ', whyButton(row)])]);
   const list = el('ul', head.maintenanceMode && el('li', el('strong', text('clusterMaintenance')), claims(head.maintenanceClaims)),
-    !single && [some(troubled, resourceProblem), some(away, nodeProblem)], some(single ? rollouts : warnings, warning => el('li', withButtons(warning.text))));
+    !single && [some(troubled, resourceProblem), some(away, node => el('li', absence(node)))], some(single ? rollouts : warnings, warning => el('li', withButtons(warning.text))));
   fill(byId('problems'), list.firstChild && [el('h2', text('problems')), list]);
 }

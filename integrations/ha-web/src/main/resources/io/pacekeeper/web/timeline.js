@@ -1,5 +1,5 @@
 // Where the shown resources ran, as far back as the history reaches.
-import { byId, el, fill, having, text, time, withLocalTimes } from './dom.js';
+import { byId, el, fill, having, text, time } from './dom.js';
 import { state } from './state.js';
 
 const MINUTE_MS = 60_000;
@@ -13,7 +13,7 @@ export function drawTimeline(rows) {
   const percent = at => Math.min(100, Math.max(0, 100 * (new Date(at) - beginning) / Math.max(1, state.now - beginning)));
 
   function mark(name, label, description, from, until) {
-    const element = having(el(name, label && el('span', label)), { role: 'img', title: withLocalTimes(description), ariaLabel: withLocalTimes(description) });
+    const element = having(el(name, label && el('span', label)), { role: 'img', title: description, ariaLabel: description });
     Object.assign(element.style, { left: `${percent(from)}%`, width: `${percent(until ?? state.now) - percent(from)}%` });
     return element;
   }

@@ -1,6 +1,7 @@
 package io.pacekeeper.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.pacekeeper.api.Companion;
@@ -8,13 +9,16 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.admin.ClusterAdmin;
+import io.pacekeeper.core.document.AccessDocument;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.runtime.NodeBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +37,8 @@ import org.openqa.selenium.Keys;
  * <p>The ledger runs on node1, and billing after it. Node2 is the only other node.
  */
 abstract class ActionsContract {
+  static final List<String> USERS = List.of("ann", "bob", "eve");
+
   private static final Duration WAIT = Duration.ofSeconds(60);
   private static final String LEDGER = "#resource-ledger button";
   private static final String NODE2 = "#grid thead th:last-child button";
@@ -52,8 +58,8 @@ abstract class ActionsContract {
 
   abstract NodeBuilder<?> node();
 
-  /** Makes Ann an operator of the cluster "shop". */
-  abstract void admitAnn() throws Exception;
+  /** Gives one of {@link #USERS} a role in the cluster "shop". */
+  abstract void admit(AccessDocument.Role role, String user);
 
   abstract String address();
 
@@ -80,8 +86,8 @@ abstract class ActionsContract {
               .join());
       await().atMost(WAIT).until(() -> nodes.get(0).isActive("billing"));
     }
-    admitAnn();
-    logIn(true);
+    admit(AccessDocument.Role.OPERATOR, "ann");
+    logIn("ann", true);
   }
 
   private Resource.Builder service(String id, String node) {
@@ -97,12 +103,13 @@ abstract class ActionsContract {
         .stop(Duration.ofMinutes(2), OnFail.BLOCK);
   }
 
-  private void logIn(boolean changes) {
+  private PageServer logIn(String user, boolean changes) {
     ClusterPage page = ClusterPage.builder(address()).cluster("shop").allowChanges(changes).build();
     PageServer server = PageServer.start(page, 0);
     servers.add(server);
-    browser.logIn(server, "ann");
+    browser.logIn(server, user);
     browser.sees("#facts", "2 of 2 online");
+    return server;
   }
 
   private ClusterAdmin admin() {
@@ -134,7 +141,7 @@ abstract class ActionsContract {
       "ledger could not be started on node2",
       "the disk is full",
       "was withdrawn",
-      "Interrupted meanwhile: billing, ledger."
+      "interrupted meanwhile: billing, ledger"
     };
     browser.sees(RESULT, words);
     browser.sees("#resource-ledger td:nth-of-type(1)", "Started");
@@ -188,7 +195,7 @@ abstract class ActionsContract {
     browser.sees("#job-report", "Run now", "Pause");
     admin().disable("billing").ownedBy("eve").applyAndWait(WAIT);
 
-    logIn(false);
+    logIn("ann", false);
 
     browser.sees("#viewer", "read-only");
     browser.sees("#job-report", "Waiting");
@@ -262,6 +269,75 @@ abstract class ActionsContract {
     browser.sees("#grid thead", "by eve", "by max");
     browser.click(CONFIRM);
     browser.sees(RESULT, "Done", "node2 is no longer in standby");
+  }
+
+  @Test
+  void anAdminAndAnOperatorEndWhatTheirDialogShowsAndAnObserverOnlyWatches() throws IOException {
+    admit(AccessDocument.Role.ADMIN, "eve");
+    admit(AccessDocument.Role.OBSERVER, "bob");
+    putNode2InStandby();
+    PageServer server = logIn("eve", true);
+    browser.sees("#grid thead", "by ann");
+    admin().standby("node2").ownedBy("eve").apply();
+    browser.sees("#grid thead", "by eve");
+
+    Visitor bob = new Visitor(server).as("bob");
+    assertThat(bob.change("disable", "ledger", "").body()).contains("refused", "denied");
+
+    // The preview of her own request does not confirm the end of everybody's.
+    Visitor eve = new Visitor(server).as("eve");
+    Map<String, String> end = new HashMap<>(Map.of("verb", "unstandby", "node", "node2"));
+    end.put("digest", eve.post("/preview", end).field("digest"));
+    end.put("everybody", "true");
+    assertThat(eve.post("/begin", end).status()).isEqualTo(412);
+
+    askToEndTheStandby();
+    browser.sees("#action", "because ann asked for that, too");
+    browser.focus("[name=owner]");
+    browser.press(Keys.HOME);
+    browser.lacks("#action .claims .warn");
+    browser.has(CONFIRM + "[aria-disabled=false]");
+    assertThat(browser.find("[name=owner] :checked").getText()).isEqualTo("everybody's");
+    browser.click(CONFIRM);
+    browser.sees(RESULT, "Done", "node2 is no longer in standby");
+
+    logIn("bob", true);
+    browser.sees("#viewer", "read-only");
+    browser.sees("#facts", "by eve");
+    browser.click(NODE2);
+    browser.sees("#details", "online");
+    browser.lacks("#details [data-control]");
+  }
+
+  private void putNode2InStandby() {
+    browser.click(NODE2);
+    browser.click("[title='Put node2 in standby?']");
+    browser.click(CONFIRM);
+    browser.sees(RESULT, "Done Put node2 in standby");
+  }
+
+  @Test
+  void aCleanupListsTheDueTimesThatItDropsAndIsRefusedIfThereAreMore() {
+    Job.Body fails =
+        run -> {
+          throw new IOException("no printer");
+        };
+    nodes.get(0).add(Job.fixedRate("report", Duration.ofDays(1), fails).catchUp(5).build());
+    browser.click("#remedy [title$='drop its open due times?']");
+    browser.has(CONFIRM + "[aria-disabled=false]");
+    String shown = browser.find("#action").getText();
+    browser.hold("begin");
+    browser.click(CONFIRM);
+
+    assertThatThrownBy(() -> admin().runJob("report").applyAndWait(WAIT))
+        .hasMessageContaining("no printer");
+    browser.release();
+
+    browser.sees("#action[open]", "nothing was done", "for good: 2");
+    assertThat(shown).contains("for good: 1");
+    browser.sees("#job-report", "Open due times: 2");
+    browser.click(CONFIRM);
+    browser.sees(RESULT, "Done", "dropped 2 open due times");
   }
 
   private void askToEndTheStandby() {

@@ -27,8 +27,10 @@ class ActionsOnPostgresTest extends ActionsContract {
   static void startServer() throws Exception {
     assumeTrue(PostgresServer.installed(), "PostgreSQL is not installed");
     server = new PostgresServer();
-    server.query("alter role %s rename to ann".formatted(server.newLogin()));
-    server.query("alter role ann password '%s'".formatted(Shop.password("ann")));
+    for (String user : USERS) {
+      server.query("alter role %s rename to %s".formatted(server.newLogin(), user));
+      server.query("alter role %s password '%s'".formatted(user, Shop.password(user)));
+    }
   }
 
   @AfterAll
@@ -49,11 +51,11 @@ class ActionsOnPostgresTest extends ActionsContract {
   }
 
   @Override
-  void admitAnn() {
+  void admit(AccessDocument.Role role, String user) {
     StoreSettings owner =
         new StoreSettings(server.url(database, database), null, "shop", null, null, Map.of());
     try (PostgresClient client = (PostgresClient) owner.provider().connect(owner, false)) {
-      client.roles().grant(AccessDocument.Role.OPERATOR, "ann", Shop.NOTE);
+      client.roles().grant(role, user, Shop.NOTE);
     }
   }
 

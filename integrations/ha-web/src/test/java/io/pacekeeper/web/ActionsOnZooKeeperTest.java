@@ -25,16 +25,13 @@ class ActionsOnZooKeeperTest extends ActionsContract {
   }
 
   @Override
-  void admitAnn() {
+  void admit(AccessDocument.Role role, String user) {
     try (ZooKeeperClusterClient client =
         ZooKeeperClusterClient.builder(address())
             .cluster("shop")
             .credentials("shop", Shop.password("shop").toCharArray())
             .connect()) {
-      client
-          .access()
-          .grant(
-              AccessDocument.Role.OPERATOR, "ann", Shop.password("ann").toCharArray(), Shop.NOTE);
+      client.access().grant(role, user, Shop.password(user).toCharArray(), Shop.NOTE);
     }
   }
 

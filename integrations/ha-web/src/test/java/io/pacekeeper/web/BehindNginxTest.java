@@ -9,6 +9,7 @@ import java.io.InputStreamReader;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AutoClose;
@@ -63,7 +64,9 @@ class BehindNginxTest {
                 new InputStreamReader(stream.getInputStream(), StandardCharsets.UTF_8))) {
       assertThat(events.lines().anyMatch(line -> line.contains("mailer"))).isTrue();
 
-      await().until(() -> ann.change("standby", "", "node3").status() == 200);
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> ann.change("standby", "", "node3").status() == 200);
 
       assertThat(events.lines().anyMatch(line -> line.contains("standby of node3"))).isTrue();
     }

@@ -69,10 +69,14 @@ final class Browser implements AutoCloseable {
   }
 
   void logIn(PageServer server, String user) {
+    logIn(server, user, "Healthy");
+  }
+
+  void logIn(PageServer server, String user, String headline) {
     open(server);
     sees("#login", "Log in");
     type(user, Keys.TAB, Shop.password(user), Keys.ENTER);
-    sees("#health", "Healthy");
+    sees("#health", headline);
   }
 
   /** Types where the focus is. */

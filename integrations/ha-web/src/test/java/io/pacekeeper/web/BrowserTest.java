@@ -10,6 +10,7 @@ import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
+import io.pacekeeper.api.Role;
 import io.pacekeeper.api.admin.Change;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.DirectivesDocument;
@@ -111,7 +112,11 @@ class BrowserTest {
     browser.logIn(server, "bob");
 
     shop.node("node1")
-        .add(Resource.of("db", () -> idle).promotable(clone -> {}).monitor(second, second).build());
+        .add(
+            Resource.of("db", () -> idle)
+                .promotable(clone -> {})
+                .monitor(second, second, OnFail.RESTART, Role.UNPROMOTED)
+                .build());
 
     browser.sees("#resource-db", "Promoted", "not monitored");
   }

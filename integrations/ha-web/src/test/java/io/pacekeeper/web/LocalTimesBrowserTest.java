@@ -3,37 +3,38 @@ package io.pacekeeper.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page shows the times in the server's sentences in the zone of its viewer. */
+/** The page shows times in the zone of its viewer, but rewrites no text. */
 @Tag("slow")
 class LocalTimesBrowserTest {
-  private static final String RAW = "\\d{4}-\\d\\d-\\d\\d[T ]\\d\\d:";
-
   @AutoClose private final Browser browser = new Browser();
   @AutoClose private Shop shop;
 
   @Test
-  void onlyATimeInACommandStaysAsTheServerWroteIt(@TempDir Path folder) {
+  void timesAreLocalAndTheTextsOfUsersStayAsTheyAre(@TempDir Path folder) {
     shop = new Shop(folder);
     browser.driver.executeCdpCommand(
         "Emulation.setTimezoneOverride", Map.of("timezoneId", "Asia/Kolkata"));
     browser.logIn(shop.serve(shop.page().allowChanges(true), 0), "ann");
 
-    shop.faults.put(
-        "ledger@node1",
-        "at 2026-03-01T02:00:01.123456789Z, 2026-03-01 02:00:02 UTC and"
-            + " 2026-03-01T04:00+01:00[Europe/Berlin]; try --due 2026-03-01T02:00:00Z");
-    browser.sees("#summary", "07:30:01, ", "07:30:02 and", "08:30:00; try", "2026-03-01T02:00:00Z");
+    String error = "no rows from 2026-03-01T02:00:01Z to 2026-03-01 02:00:02 UTC";
+    shop.faults.put("ledger@node1", error);
+    browser.sees("#health", error);
+    assertThat(browser.find("#health time").getDomProperty("title")).contains("07:30:01");
 
-    shop.node("node1").admin().as("eve").disable("mailer").lasting(Duration.ofHours(1)).apply();
+    String reason = "the import of 2026-03-01T02:00:00Z";
     browser.click("#resource-mailer button");
-    browser.sees("#details", "eve disabled mailer at ", "until");
-    assertThat(browser.find("#details").getText()).doesNotContainPattern(RAW);
+    browser.click("[title='Disable mailer?']");
+    browser.click("#action option[value='60']");
+    browser.find("[name=reason]").sendKeys(reason);
+    browser.click("#action .primary");
+    browser.sees("#results", "Done", "disabled until");
+    assertThat(browser.find("#results").getText()).doesNotContain("UTC");
+    browser.sees("#resource-mailer", reason);
   }
 }

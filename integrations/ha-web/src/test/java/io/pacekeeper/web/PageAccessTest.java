@@ -55,8 +55,7 @@ class PageAccessTest {
               "GET /explain?resource=ledger",
               "GET /result?id=1",
               "POST /preview",
-              "POST /begin",
-              "POST /change")) {
+              "POST /begin")) {
         assertThat(new Visitor(server).ask(request, "{}").status()).as(request).isEqualTo(401);
       }
     }
@@ -119,14 +118,6 @@ class PageAccessTest {
   }
 
   @Test
-  void aReadOnlyPageBeginsNoChangeInTheBackground() throws IOException {
-    Visitor ann = new Visitor(shop.serve(shop.page(), 0)).as("ann");
-
-    assertThat(ann.post("/begin", Map.of("verb", "disable", "resource", "ledger")).body())
-        .contains("read-only");
-  }
-
-  @Test
   void anObserverGainsNothingFromAnOperatorWhoLooksToo() throws IOException {
     new Visitor(server).as("ann").get("/session");
 
@@ -179,11 +170,11 @@ class PageAccessTest {
 
   /** While the cluster is busy, a preview may be outdated at once. */
   private static void confirm(Visitor visitor, String verb, String node) {
-    assertThat(
-            await()
-                .until(
-                    () -> visitor.change(verb, "mailer", node).status(), status -> status != 412))
-        .isEqualTo(200);
+    Visitor.Answer result =
+        await()
+            .atMost(Duration.ofSeconds(50))
+            .until(() -> visitor.change(verb, "mailer", node), answer -> answer.status() != 412);
+    assertThat(result.body()).contains("\"state\":\"done\"");
   }
 
   @Test
@@ -191,7 +182,7 @@ class PageAccessTest {
     Visitor ann = new Visitor(server).as("ann");
 
     assertThat(
-            ann.post("/change", Map.of("verb", "disable", "resource", "ledger", "digest", "old"))
+            ann.post("/begin", Map.of("verb", "disable", "resource", "ledger", "digest", "old"))
                 .body())
         .contains("nothing was done");
     assertThat(ann.change("move", "mailer", "node1").body())
@@ -199,8 +190,9 @@ class PageAccessTest {
     assertThat(ann.change("disable", "leger", "").body())
         .startsWith("unknown resource leger (did you mean ledger?)");
     for (String body : List.of("", "{", "[".repeat(3000), "{\"verb\":\"delete\"}")) {
-      assertThat(ann.ask("POST /change", body).status()).isEqualTo(400);
+      assertThat(ann.ask("POST /begin", body).status()).isEqualTo(400);
     }
+    assertThat(ann.ask("POST /change", "{}").status()).isEqualTo(404);
     assertThat(ann.get("/Session.class").status()).isEqualTo(404);
     ann.headers.remove("Origin");
     assertThat(ann.change("disable", "ledger", "").body()).contains("another site");

@@ -20,7 +20,7 @@ class PageWaitsForNodesTest {
 
   @Test
   @Tag("slow")
-  void aDisableReturnsOnlyWhenASilentNodeHasLostItsLease(@TempDir Path folder) throws IOException {
+  void aDisableIsDoneOnlyWhenASilentNodeHasLostItsLease(@TempDir Path folder) throws IOException {
     try (Shop shop = new Shop(folder)) {
       Visitor ann = new Visitor(shop.serve(shop.page().allowChanges(true), 0)).as("ann");
       long begin = System.nanoTime();
@@ -31,12 +31,12 @@ class PageWaitsForNodesTest {
                   new LeaseDocument(LeaseDocument.State.HELD, "i1", LEASE, Duration.ZERO))));
 
       // The preview is outdated if the cluster changes just then.
-      int status =
+      Visitor.Answer result =
           await()
               .atMost(Duration.ofSeconds(40))
-              .until(() -> ann.change("disable", "mailer", "").status(), code -> code != 412);
+              .until(() -> ann.change("disable", "mailer", ""), answer -> answer.status() != 412);
 
-      assertThat(status).isEqualTo(200);
+      assertThat(result.field("state")).as(result.body()).isEqualTo("done");
       assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThanOrEqualTo(LEASE);
     }
   }

@@ -96,7 +96,7 @@ final class Shop implements AutoCloseable {
     return server;
   }
 
-  private void join(String node) {
+  void join(String node) {
     nodes.put(
         node,
         builder(network.connectString(), "shop", node)

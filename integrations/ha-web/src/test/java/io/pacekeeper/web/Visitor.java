@@ -1,12 +1,16 @@
 package io.pacekeeper.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.net.InetAddresses;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import javax.net.SocketFactory;
@@ -18,7 +22,15 @@ final class Visitor {
   private final int port;
   private InetAddress source = InetAddress.getLoopbackAddress();
 
-  record Answer(int status, String head, String body) {}
+  record Answer(int status, String head, String body) {
+    String field(String name) {
+      try {
+        return new ObjectMapper().readTree(body).path(name).asText();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
 
   Visitor(PageServer server) {
     this(server, SocketFactory.getDefault());
@@ -60,10 +72,13 @@ final class Visitor {
   }
 
   Answer post(String path, Map<String, String> body) throws IOException {
-    return ask("POST " + path, PageFiles.JSON.writeValueAsString(body));
+    return ask("POST " + path, new ObjectMapper().writeValueAsString(body));
   }
 
-  /** Asks for a preview, and confirms it. */
+  /**
+   * Asks for a preview, and confirms it. Returns the refusal of either request, or else the result
+   * of the change when it has ended.
+   */
   Answer change(String verb, String resource, String node) throws IOException {
     Map<String, String> action =
         new HashMap<>(Map.of("verb", verb, "resource", resource, "node", node));
@@ -71,8 +86,16 @@ final class Visitor {
     if (preview.status() != 200) {
       return preview;
     }
-    action.put("digest", PageFiles.JSON.readTree(preview.body()).path("digest").asText());
-    return post("/change", action);
+    action.put("digest", preview.field("digest"));
+    Answer begun = post("/begin", action);
+    if (begun.status() != 200) {
+      return begun;
+    }
+    String result = "/result?id=" + begun.field("id");
+    return await()
+        .pollDelay(Duration.ZERO)
+        .atMost(Duration.ofSeconds(50))
+        .until(() -> get(result), answer -> !answer.field("state").equals("going"));
   }
 
   Answer ask(String request, String body) throws IOException {
