@@ -7,6 +7,13 @@
     <format>zip</format>
   </formats>
   <baseDirectory>${project.build.finalName}</baseDirectory>
+  <fileSets>
+    <fileSet>
+      <directory>src/main/paf/lib</directory>
+      <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </fileSet>
+  </fileSets>
   <files>
     <!-- The scripts of the checkout: pk finds out where it is. -->
     <file>
@@ -20,7 +27,7 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
-      <source>../pk-paf</source>
+      <source>src/main/paf/bin/pk-paf</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
     </file>

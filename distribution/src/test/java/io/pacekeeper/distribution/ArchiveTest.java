@@ -57,6 +57,13 @@ class ArchiveTest {
   }
 
   @Test
+  void pkPafFindsItsScriptsByALink() throws Exception {
+    Path link = Files.createSymbolicLink(folder.resolve("pk-paf"), home.resolve("bin/pk-paf"));
+
+    assertThat(run(link.toString(), "--help").output()).startsWith("pk-paf host --hosts");
+  }
+
+  @Test
   void bashCompletesCommands() throws Exception {
     String script =
         "source completion/pk; COMP_WORDS=(pk resource expl); COMP_CWORD=2; _complete_pk"

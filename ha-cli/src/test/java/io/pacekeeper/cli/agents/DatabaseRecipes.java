@@ -5,15 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Types the lines of the manual's page on databases into a shell on the hosts of a lab. */
 record DatabaseRecipes(HostLab lab, String nodeOptions) {
-  static final Path PAGE = Path.of("../docs/databases.md");
+  private static final Path PAGE = Path.of("../docs/databases.md");
+  private static final Path PGSQL = Path.of("src/test/java/io/pacekeeper/cli/agents/pgsql.md");
 
   DatabaseRecipes(HostLab lab) {
     this(lab, "--lease 10s");
+  }
+
+  /** Returns the text of all recipes. */
+  static String text() throws IOException {
+    return Files.readString(PAGE) + Files.readString(PGSQL);
   }
 
   /** Switches a host on, and runs its node. */
@@ -42,7 +49,9 @@ record DatabaseRecipes(HostLab lab, String nodeOptions) {
   }
 
   void startNode(String host) throws Exception {
-    lab.startNode(host, nodeOptions);
+    Matcher peers = Pattern.compile("(?m)^PACEKEEPER_PEER_PORT=.*").matcher(text());
+    assertThat(peers.find()).as("the manual turns peers on").isTrue();
+    lab.startNode(host, peers.group(), nodeOptions);
   }
 
   /** Ends a node in order, as a shutdown of its host does. */
@@ -52,8 +61,13 @@ record DatabaseRecipes(HostLab lab, String nodeOptions) {
   }
 
   /** Types the lines under a heading on a host. */
-  void type(String heading, String host) throws Exception {
-    lab.on(host, "bash " + script(lines(heading)));
+  String type(String heading, String host) throws Exception {
+    return shell(host, lines(heading));
+  }
+
+  /** Types commands into a shell that has {@code pk} and {@code pk-paf}. */
+  String shell(String host, String commands) throws Exception {
+    return lab.on(host, "bash " + script(commands), Duration.ofMinutes(6));
   }
 
   /** The same for lines that take host2 as their example. */
@@ -69,15 +83,17 @@ record DatabaseRecipes(HostLab lab, String nodeOptions) {
   }
 
   private String lines(String heading) throws Exception {
-    Matcher block =
-        Pattern.compile("(?s)### " + heading + "\n.*?```sh\n(.*?)```")
-            .matcher(Files.readString(PAGE));
+    return lines(text(), heading);
+  }
+
+  String lines(String page, String heading) throws Exception {
+    Matcher block = Pattern.compile("(?s)### " + heading + "\n.*?```sh\n(.*?)```").matcher(page);
     assertThat(block.find()).as(heading).isTrue();
     String lines =
         block
             .group(1)
             .replace("192.168.90.200", lab.address())
-            .replace("/usr/local/lib/paf", "/var/log/postgresql/paf"); // Each host has its own.
+            .replace("/etc/pacekeeper/replicator", lab.file("replicator").toString());
     return lines.contains("/15/bin")
         ? lines.replace("/usr/lib/postgresql/15/bin", postgresPrograms())
         : lines;
@@ -101,7 +117,7 @@ record DatabaseRecipes(HostLab lab, String nodeOptions) {
                 lab.servers(),
                 System.getProperty("java.class.path"),
                 System.getProperty("java.home"),
-                Path.of("..").toAbsolutePath(),
+                Path.of("../distribution/src/main/paf/bin").toAbsolutePath(),
                 lines));
   }
 }

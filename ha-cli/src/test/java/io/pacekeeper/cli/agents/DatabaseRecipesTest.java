@@ -3,7 +3,6 @@ package io.pacekeeper.cli.agents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -14,7 +13,7 @@ class DatabaseRecipesTest {
   void noLineRunsAfterOneThatHasFailed() throws IOException {
     List<String> blocks =
         Pattern.compile("(?s)```sh\n(.*?)\n```")
-            .matcher(Files.readString(DatabaseRecipes.PAGE))
+            .matcher(DatabaseRecipes.text())
             .results()
             .map(block -> block.group(1))
             .toList();
@@ -31,7 +30,7 @@ class DatabaseRecipesTest {
 
   @Test
   void aHeadingNamesOneRecipe() throws IOException {
-    assertThat(Files.readAllLines(DatabaseRecipes.PAGE))
+    assertThat(DatabaseRecipes.text().lines().toList())
         .filteredOn(line -> line.startsWith("#"))
         .doesNotHaveDuplicates();
   }

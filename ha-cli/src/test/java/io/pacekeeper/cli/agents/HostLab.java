@@ -56,8 +56,9 @@ final class HostLab implements AutoCloseable {
   private final Path folder;
   private final String bridge;
   private final String network;
-  private final ServerCnxnFactory zooKeeper;
   private final Map<String, Process> hosts = new TreeMap<>();
+  private final int port;
+  private ServerCnxnFactory zooKeeper;
 
   /** Skips the test unless this machine can make hosts, and has these files. */
   HostLab(Path folder, String... needs) throws Exception {
@@ -72,7 +73,8 @@ final class HostLab implements AutoCloseable {
     this.bridge = "pkhosts" + number;
     this.network = "198.18." + number; // Reserved for tests.
     for (String name :
-        List.of("host-init", "fence_lab", "nginx.conf", "web.xml", "corosync.conf")) {
+        List.of(
+            "host-init", "own-machine", "fence_lab", "nginx.conf", "web.xml", "corosync.conf")) {
       String text =
           Resources.toString(Resources.getResource(HostLab.class, name), StandardCharsets.UTF_8);
       Files.writeString(
@@ -81,9 +83,24 @@ final class HostLab implements AutoCloseable {
     shell(
         "chmod +x %s/fence_lab && ip link add %2$s address 02:00:00:00:00:01 type bridge && ip address add %3$s.1/24 dev %2$s && ip link set %2$s up"
             .formatted(folder, bridge, network));
+    zooKeeper = startZooKeeper(0);
+    port = zooKeeper.getLocalPort();
+  }
+
+  private ServerCnxnFactory startZooKeeper(int wanted) throws Exception {
     File data = folder.resolve("zookeeper").toFile();
-    zooKeeper = ServerCnxnFactory.createFactory(new InetSocketAddress(network + ".1", 0), 0);
-    zooKeeper.startup(new ZooKeeperServer(data, data, 2000));
+    ServerCnxnFactory server =
+        ServerCnxnFactory.createFactory(new InetSocketAddress(network + ".1", wanted), 0);
+    server.startup(new ZooKeeperServer(data, data, 2000));
+    return server;
+  }
+
+  void stopStore() {
+    zooKeeper.shutdown();
+  }
+
+  void startStore() throws Exception {
+    zooKeeper = startZooKeeper(port);
   }
 
   /** Returns the address that moves. */
@@ -130,10 +147,16 @@ final class HostLab implements AutoCloseable {
 
   /** Runs {@code pk host run} on a host, and switches that on if it is off. */
   void startNode(String host, String options) throws Exception {
+    startNode(host, "", options);
+  }
+
+  /** The same with a line of {@code host.env}. */
+  void startNode(String host, String variable, String options) throws Exception {
     start(
         host,
-        "CLASSPATH='%s' exec %s/bin/java -Xmx128m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData io.pacekeeper.cli.Pk host run --node %s --cluster lab --zookeeper %s --folder /run/pk --no-credentials %s"
+        "%s CLASSPATH='%s' exec %s/bin/java -Xmx128m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData io.pacekeeper.cli.Pk host run --node %s --cluster lab --zookeeper %s --folder /run/pk --no-credentials %s"
             .formatted(
+                variable,
                 System.getProperty("java.class.path"),
                 System.getProperty("java.home"),
                 host,
@@ -160,11 +183,19 @@ final class HostLab implements AutoCloseable {
   }
 
   void plug(String host, boolean in) throws Exception {
-    shell("ip link set " + cable(host) + (in ? " up" : " down"));
+    shell(plugging(host, in));
+  }
+
+  String plugging(String host, boolean in) {
+    return "ip link set " + cable(host) + (in ? " up" : " down");
   }
 
   String on(String host, String script) throws Exception {
-    return run(entering(host, script));
+    return on(host, script, TIMEOUT);
+  }
+
+  String on(String host, String script, Duration timeout) throws Exception {
+    return run(timeout, entering(host, script));
   }
 
   String pk(String line) {
@@ -210,8 +241,12 @@ final class HostLab implements AutoCloseable {
   }
 
   void eventually(Duration pause, ThrowingRunnable check) {
+    eventually(TIMEOUT, pause, check);
+  }
+
+  void eventually(Duration timeout, Duration pause, ThrowingRunnable check) {
     try {
-      await().atMost(TIMEOUT).pollInterval(pause).ignoreExceptions().untilAsserted(check);
+      await().atMost(timeout).pollInterval(pause).ignoreExceptions().untilAsserted(check);
     } catch (ConditionTimeoutException e) {
       throw new AssertionError(
           hosts.keySet().stream()
@@ -266,7 +301,7 @@ final class HostLab implements AutoCloseable {
 
   /** Returns the address of ZooKeeper. */
   String servers() {
-    return network + ".1:" + zooKeeper.getLocalPort();
+    return network + ".1:" + port;
   }
 
   private String cable(String host) {
@@ -319,12 +354,12 @@ final class HostLab implements AutoCloseable {
   }
 
   static String shell(String script) throws Exception {
-    return run("sh", "-c", script);
+    return run(TIMEOUT, "sh", "-c", script);
   }
 
-  private static String run(String... command) throws Exception {
+  private static String run(Duration timeout, String... command) throws Exception {
     ProgramExecution execution =
-        ProgramExecution.of(new ProcessBuilder(command).redirectErrorStream(true), "", TIMEOUT);
+        ProgramExecution.of(new ProcessBuilder(command).redirectErrorStream(true), "", timeout);
     String output = execution.out().strip();
     assertThat(execution.timedOut()).as("%s does not end: %s", List.of(command), output).isFalse();
     assertThat(execution.status()).as("%s: %s", List.of(command), output).isZero();

@@ -51,6 +51,16 @@ class HostMetersTest {
     }
   }
 
+  @Test
+  void aPeerPortInTheEnvironmentMustBeANumber() {
+    Map<String, String> environment =
+        Map.of("PACEKEEPER_CLUSTER", "shop", "PACEKEEPER_PEER_PORT", "yes");
+
+    assertThat(PkCall.pk(environment, hostRun("0").toArray(String[]::new)).err())
+        .contains("invalid PACEKEEPER_PEER_PORT yes: use 0 to 65535")
+        .hasLineCount(1);
+  }
+
   private List<String> hostRun(String port) {
     return List.of(
         "host",

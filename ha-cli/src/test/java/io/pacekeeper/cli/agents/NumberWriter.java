@@ -3,6 +3,7 @@ package io.pacekeeper.cli.agents;
 import static org.awaitility.Awaitility.await;
 
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -25,6 +26,8 @@ final class NumberWriter implements AutoCloseable {
   private final List<Session> sessions = new ArrayList<>();
   private final AtomicInteger numbers = new AtomicInteger();
   private final Set<Integer> confirmed = new HashSet<>();
+  private final Set<Integer> late = new HashSet<>();
+  private int newestTimeline;
   private long lastConfirmed = System.nanoTime();
   private Duration pauses = Duration.ZERO;
 
@@ -47,7 +50,20 @@ final class NumberWriter implements AutoCloseable {
     return pauses;
   }
 
-  private synchronized void confirm(int number) {
+  /** Returns the numbers that a primary has confirmed although a later one had confirmed before. */
+  synchronized Set<Integer> confirmedByReplacedPrimaries() {
+    return Set.copyOf(late);
+  }
+
+  private synchronized int newestTimeline() {
+    return newestTimeline;
+  }
+
+  private synchronized void confirm(int number, int timeline, int newestAtBegin) {
+    newestTimeline = Math.max(newestTimeline, timeline);
+    if (timeline < newestAtBegin) {
+      late.add(number);
+    }
     long now = System.nanoTime();
     if (now - lastConfirmed > PAUSE.toNanos()) {
       pauses = pauses.plusNanos(now - lastConfirmed);
@@ -79,10 +95,15 @@ final class NumberWriter implements AutoCloseable {
         if (connection == null) {
           connection = PostgresCluster.connect(address, 2);
         }
-        try (Statement statement = connection.createStatement()) {
-          statement.execute("insert into numbers values (" + number + ")");
+        int newest = newestTimeline();
+        try (Statement statement = connection.createStatement();
+            ResultSet file =
+                statement.executeQuery(
+                    "insert into numbers values (%s) returning pg_walfile_name(pg_current_wal_lsn())"
+                        .formatted(number))) {
+          file.next();
+          confirm(number, Integer.parseInt(file.getString(1), 0, 8, 16), newest);
         }
-        confirm(number);
       } catch (SQLException unconfirmed) {
         if (!READ_ONLY.equals(unconfirmed.getSQLState())) {
           disconnect();

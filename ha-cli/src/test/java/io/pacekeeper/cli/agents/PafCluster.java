@@ -2,12 +2,17 @@ package io.pacekeeper.cli.agents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
 /** PostgreSQL by the manual's recipe with PAF, on nodes with the default settings. */
-final class PafCluster extends PostgresCluster {
+class PafCluster extends PostgresCluster {
   static final String AGENT = "/usr/lib/ocf/resource.d/heartbeat/pgsqlms";
+
+  /** It needs quoting in SQL, in .pgpass and in a shell. */
+  static final String PASSWORD = "it's a:pass\\word $HOME é";
 
   PafCluster(HostLab lab) {
     super(lab);
@@ -16,17 +21,24 @@ final class PafCluster extends PostgresCluster {
   @Override
   void create() throws Exception {
     lab.awaitNodes(HostLab.HOSTS);
+    lab.pk("fence device create power fence_lab --force lab=" + lab.file(""));
+    // As an editor on Windows saves it.
+    Files.writeString(lab.file("replicator"), "\uFEFF" + PASSWORD + "\r\n");
     for (String host : HostLab.HOSTS) {
       recipes.type("Set up each host", host);
-      recipes.type("Watch the timelines", host);
     }
-    lab.on("host1", "echo host all postgres samenet trust >>/var/lib/postgresql/ha/pg_hba.conf");
-    lab.pk("fence device create power fence_lab --force lab=" + lab.file(""));
-    recipes.type("Start the primary", "host1");
-    lab.eventually(() -> assertThat(lab.pk("resource locate address")).contains("running on"));
-    recipes.type("Copy the primary", "host2");
-    recipes.type("Copy the primary", "host3");
-    recipes.type("Require two hosts for a promotion", "host1");
+    trustTheTest();
+    recipes.type("Start the database", "host1");
+  }
+
+  void trustTheTest() throws Exception {
+    lab.on(
+        "host1", "sed -i '1i host all postgres samenet trust' /var/lib/postgresql/ha/pg_hba.conf");
+  }
+
+  /** Returns a file in {@code /var/lib/postgresql} of a host, which may be off. */
+  Path onDisk(String host, String name) {
+    return lab.file(host + "-var-lib-postgresql").resolve(name);
   }
 
   @Override
@@ -42,10 +54,11 @@ final class PafCluster extends PostgresCluster {
   @Override
   void assertReady() {
     assertThat(lab.pk("node attribute"))
-        .contains("master-db=1001", "master-db=1000", "master-db=990");
+        .contains("master-db=1001", "master-db=1000", "master-db=990")
+        .doesNotContain("db-needs-copy", "#warning");
     assertThat(lab.pk("status"))
         .contains("Promoted " + primary())
-        .doesNotContain("Starting", "Stopping", "Promoting", "Demoting", "FAILED");
+        .doesNotContain("Starting", "Stopping", "Promoting", "Demoting", "FAILED", "NO witnesses");
   }
 
   @Override
@@ -55,7 +68,7 @@ final class PafCluster extends PostgresCluster {
 
   @Override
   void repair(String host) throws Exception {
-    recipes.type("Rewind a former primary", host);
+    recipes.type("Copy the primary", host);
   }
 
   @Override

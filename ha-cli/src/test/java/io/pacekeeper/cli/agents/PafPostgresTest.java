@@ -4,55 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 /** PostgreSQL by the manual's recipe with PAF, while a client writes. */
 @Tag("thorough")
-@Timeout(600)
-class PafPostgresTest {
-  @TempDir Path folder;
-
-  private HostLab lab;
-  private PafCluster cluster;
-  private DatabaseRecipes recipes;
-  private NumberWriter client;
-
-  private interface Story {
-    void run() throws Exception;
-  }
-
-  @Test
-  void linesThatFailOrAreTypedAgainDoNoHarm() throws Exception {
-    whileAClientWrites(() -> {
-      recipes.typeInVain("Set up each host", "host2");
-      recipes.type("Watch the timelines", "host2");
-      recipes.typeInVain("Start the primary", "host2");
-      recipes.typeInVain("Require two hosts for a promotion", "host2");
-      recipes.typeInVain("Copy the primary", "host1");
-      recipes.typeInVain("Rewind a former primary", "host1");
-      recipes.typeInVain("Start a primary that has crashed", "host1");
-
-      lab.on("host3", "sed -i s/PASSWORD/WRONG/ /var/lib/postgresql/.pgpass");
-      assertThat(recipes.typeInVain("Copy the primary", "host3"))
-          .contains("password authentication failed");
-      lab.on("host3", "test -e /var/lib/postgresql/ha/standby.signal");
-      // No other standby follows the primary now.
-      recipes.typeInVain("Rewind a former primary", "host2");
-      assertThat(cluster.standbys()).containsExactly("host2");
-      lab.on("host3", "sed -i s/WRONG/PASSWORD/ /var/lib/postgresql/.pgpass");
-      recipes.type("Copy the primary", "host3");
-
-      assertWholeAfter("lines at the wrong time");
-      assertThat(lab.holders()).containsExactly("host1");
-    });
-  }
-
+class PafPostgresTest extends PafStory {
   @Test
   void plannedWorkNeedsNoRepair() throws Exception {
     whileAClientWrites(() -> {
@@ -60,11 +19,11 @@ class PafPostgresTest {
       assertWholeAfter("a switchover");
       assertThat(cluster.primary()).isEqualTo("host3");
 
-      recipes.type("Restart the database", "host1");
+      recipes.shell("host1", "pk resource restart db");
       assertWholeAfter("a restart");
 
       stopAll();
-      recipes.type("Start all hosts", "host1");
+      recipes.shell("host1", "pk cluster start --all");
       assertWholeAfter("a stop and start of the cluster");
       lab.eventually(() -> assertThat(lab.pk("status")).contains("Health: healthy"));
     });
@@ -144,37 +103,10 @@ class PafPostgresTest {
       assertThat(cluster.lost(client)).isEmpty();
       cluster.awaitWrites(client);
       cluster.boot("host1");
-      awaitCrashed("rewind");
-      recipes.typeInVain("Start a primary that has crashed", "host1");
-      cluster.repair("host1");
-      cluster.repair("host1");
-      assertWholeAfter("a rewind that was typed twice");
+      assertWholeAfter("a rewind");
+      assertThat(lab.pk("history"))
+          .contains("db is being repaired on host1", "db was repaired on host1 by a rewind");
       assertThat(cluster.ask("host1", "select n from numbers where n < 0")).isEmpty();
-    });
-  }
-
-  @Test
-  void theLastPrimaryStartsAgainAfterAllHostsHaveLostPower() throws Exception {
-    whileAClientWrites(() -> {
-      for (String host : HostLab.HOSTS) {
-        cluster.cutPower(host);
-      }
-      // A new namespace counts as another machine, and no node is left to fence the old one.
-      for (String host : HostLab.HOSTS) {
-        lab.eventually(PostgresCluster.POLL, () -> lab.pk("fence confirm --force " + host));
-      }
-      for (String host : HostLab.HOSTS) {
-        cluster.boot(host);
-        lab.awaitNodes(List.of(host));
-      }
-      awaitCrashed("start");
-      recipes.typeInVain("Rewind a former primary", "host1");
-      recipes.typeInVain("Copy the primary", "host1");
-
-      recipes.type("Start a primary that has crashed", "host1");
-
-      assertWholeAfter("a loss of power");
-      assertThat(cluster.primary()).isEqualTo("host1");
     });
   }
 
@@ -189,7 +121,7 @@ class PafPostgresTest {
       cluster.ask("host1", "create table pages as select generate_series(1, 500000)");
       cluster.awaitWrites(client);
       lab.plug("host1", false);
-      writeAlone("host1");
+      cluster.writeAlone("host1");
       lab.eventually(() -> assertThat(lab.isOn("host1")).isFalse());
       cluster.awaitWrites(client);
       cluster.cutPower(cluster.primary());
@@ -208,7 +140,6 @@ class PafPostgresTest {
       recipes.stopNode("host3");
       recipes.stopNode("host1");
       lab.on("host3", "rm -r /var/lib/postgresql/*");
-      recipes.type("Set up each host", "host3");
       lab.pk("node attribute host2 master-db=1000");
       recipes.startNode("host2");
       recipes.startNode("host3");
@@ -217,7 +148,6 @@ class PafPostgresTest {
 
       recipes.startNode("host1");
       cluster.awaitWrites(client);
-      recipes.type("Copy the primary", "host3");
       assertWholeAfter("a new disk");
     });
   }
@@ -228,7 +158,7 @@ class PafPostgresTest {
       lab.on("host2", "sed -i /replicator/d /var/lib/postgresql/ha/pg_hba.conf");
       cluster.ask("host2", "select pg_reload_conf()");
       cluster.switchOver("host2");
-      writeAlone("host2");
+      cluster.writeAlone("host2");
       recipes.stopNode("host2");
       // As if it had gone before its first monitor, which rules out those that do not follow.
       lab.pk("node attribute host1 master-db=1000");
@@ -240,17 +170,8 @@ class PafPostgresTest {
 
       recipes.startNode("host1");
       cluster.awaitWrites(client);
-      recipes.typeInVain("Rewind a former primary", "host2");
-      recipes.type("Copy the primary", "host2");
       assertWholeAfter("two promotions to one timeline");
     });
-  }
-
-  /** Writes megabytes that no standby receives. */
-  private void writeAlone(String host) throws Exception {
-    lab.on(
-        host,
-        "runuser -u postgres -- psql -c 'set synchronous_commit = local' -c 'create table alone as select generate_series(1, 100000)'");
   }
 
   private void assertNoPromotion(String standby) {
@@ -262,42 +183,10 @@ class PafPostgresTest {
         .until(cluster::primaries, List::isEmpty);
   }
 
-  private void whileAClientWrites(Story story) throws Exception {
-    try (HostLab hosts = new HostLab(folder, "/usr/lib/postgresql", PafCluster.AGENT)) {
-      lab = hosts;
-      cluster = new PafCluster(lab);
-      recipes = cluster.recipes;
-      try (NumberWriter writer = cluster.start()) {
-        client = writer;
-        assertWholeAfter("the first start");
-        story.run();
-      } finally {
-        System.out.println(lab.pk("status"));
-      }
-    }
-  }
-
   private void stopAll() throws Exception {
-    recipes.type("Stop all hosts", "host1");
+    recipes.shell("host1", "pk cluster stop --all");
     for (String host : HostLab.HOSTS) {
       lab.on(host, "test ! -e /var/lib/postgresql/ha/postmaster.pid");
     }
-  }
-
-  private void awaitCrashed(String verb) {
-    lab.awaitNodes(HostLab.HOSTS);
-    lab.eventually(
-        () -> assertThat(lab.pk("status")).contains("blocked", "pk-paf " + verb + " db on host1"));
-  }
-
-  private void assertWholeAfter(String event) throws Exception {
-    cluster.awaitWrites(client);
-    cluster.awaitWhole();
-    cluster.awaitWrites(client);
-    assertThat(cluster.lost(client)).as("lost by " + event).isEmpty();
-    assertThat(lab.holders()).endsWith(cluster.primary());
-    System.out.printf(
-        "after %s: %d writes, and pauses of %d ms so far%n",
-        event, client.confirmed().size(), client.pauses().toMillis());
   }
 }

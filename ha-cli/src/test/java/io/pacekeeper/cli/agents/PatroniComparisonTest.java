@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,11 +24,12 @@ import org.junit.jupiter.api.parallel.Isolated;
  * <p>Both run on three hosts in namespaces, and use ZooKeeper. The client writes every 50 ms, and
  * all its pauses of over 0.5 s are added up. A server or host fails halfway between two checks;
  * {@code -Dpacekeeper.rounds=3} spreads three rounds over that time. A step by hand is the repair
- * of a host that is not a standby again after 25 s.
+ * of a host that is not a standby again after 60 s. A lost host is switched on as soon as its
+ * successor confirms writes, and the time until it is a standby counts from then.
  *
- * <p>Pacekeeper has the defaults, the recipe, and a fencing device that acts at once. It checks the
- * primary every 2 s, and gives a host up 2 s after its lease of 20 s. A standby tries to connect
- * every 200 ms, and the client connects to the address.
+ * <p>Pacekeeper has the defaults, the recipe with its peers, and a fencing device that acts at
+ * once. It checks the primary every 2 s, and gives a host up 2 s after its lease of 20 s. A standby
+ * tries to connect every 200 ms, and the client connects to the address.
  *
  * <p>Patroni has the defaults, and {@code synchronous_mode: true}. It checks the primary every 10 s
  * ({@code loop_wait}), and gives a host up after 30 s ({@code ttl}). A standby tries to connect
@@ -40,7 +42,7 @@ class PatroniComparisonTest {
   private static final int ROUNDS = Integer.getInteger("pacekeeper.rounds", 1);
 
   /** A former primary that is no standby after this time is repaired by hand. */
-  private static final Duration PATIENCE = Duration.ofSeconds(25);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /** Patroni's standby can miss a switchover until its next check, so one would not be typical. */
   private static final List<Fault> ROUND =
@@ -57,7 +59,7 @@ class PatroniComparisonTest {
     LOST_HOST
   }
 
-  private record Result(Fault fault, Duration pause, int lost, int steps) {}
+  private record Result(Fault fault, Duration pause, Duration untilStandby, int lost, int steps) {}
 
   @Test
   @Timeout(1800)
@@ -74,13 +76,13 @@ class PatroniComparisonTest {
     String patroni =
         HostLab.shell(PatroniCluster.PROGRAM + " --version").replace("patroni", "Patroni");
     System.out.println(
-        "| fault | manager | seconds without writes | lost writes | steps by hand |");
-    System.out.println("|---|---|---|---|---|");
+        "| fault | manager | seconds without writes | seconds until a standby again | lost writes | steps by hand |");
+    System.out.println("|---|---|---|---|---|---|");
     for (Fault fault : Fault.values()) {
       printRow(fault, "Pacekeeper with PAF", ours);
       printRow(fault, patroni, theirs);
     }
-    assertThat(ours).allMatch(result -> result.lost() == 0);
+    assertThat(ours).allMatch(result -> result.lost() == 0 && result.steps() == 0);
   }
 
   private static List<Result> measure(PostgresCluster cluster) throws Exception {
@@ -115,6 +117,7 @@ class PatroniComparisonTest {
     }
 
     cluster.awaitWrites(client);
+    long writing = System.nanoTime();
     if (fault == Fault.LOST_HOST) {
       cluster.boot(primary);
     }
@@ -124,16 +127,22 @@ class PatroniComparisonTest {
           .atMost(PATIENCE)
           .pollInterval(PostgresCluster.POLL)
           .ignoreExceptions()
-          .untilAsserted(cluster::assertWhole);
+          .until(cluster::standbys, standbys -> standbys.size() == 2);
     } catch (ConditionTimeoutException notByItself) {
       steps++;
       cluster.repair(primary);
-      cluster.awaitWhole();
+      cluster.lab.eventually(PostgresCluster.POLL, () -> assertThat(cluster.standbys()).hasSize(2));
     }
+    Duration untilStandby = Duration.ofNanos(System.nanoTime() - writing);
+    cluster.awaitWhole();
     cluster.awaitWrites(client);
     Result result =
         new Result(
-            fault, client.pauses().minus(before), cluster.lost(client).size() - lostBefore, steps);
+            fault,
+            client.pauses().minus(before),
+            untilStandby,
+            cluster.lost(client).size() - lostBefore,
+            steps);
     System.out.println(cluster.getClass().getSimpleName() + ": " + result);
     return result;
   }
@@ -143,15 +152,19 @@ class PatroniComparisonTest {
     List<Result> rounds = all.stream().filter(result -> result.fault() == fault).toList();
     System.out.printf(
         Locale.ROOT,
-        "| %s | %s | %s | %d | %d |%n",
+        "| %s | %s | %s | %s | %d | %d |%n",
         fault.name().toLowerCase(Locale.ROOT).replace('_', ' '),
         manager,
-        rounds.stream()
-            .map(Result::pause)
-            .sorted()
-            .map(pause -> String.format(Locale.ROOT, "%.1f", pause.toMillis() / 1e3))
-            .collect(Collectors.joining(", ")),
+        seconds(rounds.stream().map(Result::pause)),
+        fault == Fault.LOST_HOST ? seconds(rounds.stream().map(Result::untilStandby)) : "",
         rounds.stream().mapToInt(Result::lost).sum(),
         rounds.stream().mapToInt(Result::steps).max().orElseThrow());
+  }
+
+  private static String seconds(Stream<Duration> times) {
+    return times
+        .sorted()
+        .map(time -> String.format(Locale.ROOT, "%.1f", time.toMillis() / 1e3))
+        .collect(Collectors.joining(", "));
   }
 }

@@ -20,6 +20,9 @@ abstract class PostgresCluster {
   final HostLab lab;
   final DatabaseRecipes recipes;
 
+  /** What each host does at its start. */
+  private String bootScript = "true";
+
   PostgresCluster(HostLab lab) {
     this.lab = lab;
     this.recipes = new DatabaseRecipes(lab, "");
@@ -48,19 +51,63 @@ abstract class PostgresCluster {
 
   /** Sets everything up, and returns a client that is writing. */
   NumberWriter start() throws Exception {
+    return start(addresses());
+  }
+
+  NumberWriter start(List<String> addresses) throws Exception {
     for (String host : HostLab.HOSTS) {
       boot(host);
     }
     create();
     awaitWhole();
     ask(primary(), "create table numbers (n int)");
-    return new NumberWriter(addresses());
+    return new NumberWriter(addresses);
   }
 
   void boot(String host) throws Exception {
     recipes.switchOn(host, "postgres", "/var/lib/postgresql", "/var/log/postgresql");
-    lab.on(host, "install -d -o postgres /run/postgresql");
+    lab.on(host, "bash %s %s %s".formatted(lab.file("own-machine"), lab.file(""), host));
+    lab.on(host, "install -d -o postgres /run/postgresql && " + bootScript);
     startManager(host);
+  }
+
+  /** Makes the PostgreSQL in this folder the newest one of each host. */
+  void install(String folder) {
+    bootScript =
+        "v=/usr/lib/postgresql/%s && mkdir -p $v && mount --bind %s $v"
+            .formatted(folder.replaceFirst(".*\\D", ""), folder);
+  }
+
+  /** Writes megabytes that no standby receives. */
+  void writeAlone(String host) throws Exception {
+    lab.on(
+        host,
+        "runuser -u postgres -- psql -c 'set synchronous_commit = local' -c 'drop table if exists alone' -c 'create table alone as select generate_series(1, 100000)'");
+  }
+
+  void writeAloneAndLosePower(String primary) throws Exception {
+    lab.plug(primary, false);
+    writeAlone(primary);
+    lab.switchOff(primary);
+  }
+
+  /** Deletes the log that an absent standby needs, as more than a gigabyte of writes would. */
+  void discardLog(String primary) throws SQLException {
+    ask(primary, "alter system set wal_keep_size = '32MB'");
+    ask(primary, "select pg_reload_conf()");
+    for (int segment = 0; segment < 5; segment++) {
+      ask(primary, "insert into numbers values (0); select pg_switch_wal()");
+      ask(primary, "checkpoint");
+    }
+    ask(primary, "alter system reset wal_keep_size");
+    ask(primary, "select pg_reload_conf()");
+  }
+
+  /** Prints what explains a failure. */
+  void printState() throws Exception {
+    System.out.println(lab.pk("status") + lab.pk("node attribute") + lab.pk("history"));
+    System.out.println(
+        HostLab.shell("tail -n 25 %s/*-var-log-postgresql/* || true".formatted(lab.file(""))));
   }
 
   void killServer(String host) throws Exception {
@@ -91,7 +138,12 @@ abstract class PostgresCluster {
   }
 
   void assertWhole() throws Exception {
-    assertThat(standbys()).as("the standbys").hasSize(2);
+    List<String> standbys = standbys();
+    assertThat(standbys).as("the standbys").hasSize(2);
+    // The primary notices only after a while that one is gone.
+    for (String standby : standbys) {
+      assertThat(ask(standby, "select status from pg_stat_wal_receiver")).contains("streaming");
+    }
     assertReady();
   }
 

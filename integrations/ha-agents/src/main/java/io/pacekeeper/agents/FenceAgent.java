@@ -8,6 +8,7 @@ import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.api.fencing.FencingTarget;
 import io.pacekeeper.api.fencing.PowerState;
+import io.pacekeeper.api.internal.AgentSecrets;
 import io.pacekeeper.api.internal.FenceCall;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,13 +54,16 @@ public final class FenceAgent implements FencingDevice {
   }
 
   /**
-   * Returns a copy with a parameter.
+   * Returns a copy with a parameter. Use {@link #secretFile} for passwords.
    *
-   * @throws IllegalArgumentException if the agent has no such parameter
+   * @throws IllegalArgumentException if the agent has no such parameter, if the parameter is named
+   *     like a password, or if the value contains one
    */
   public FenceAgent parameter(String name, String value) {
     metadata.requireKnown(name);
-    return new FenceAgent(metadata, definition.with(name, FenceCall.requireOneLine(name, value)));
+    AgentDefinition changed = definition.with(name, FenceCall.requireOneLine(name, value));
+    AgentSecrets.requireNone(changed);
+    return new FenceAgent(metadata, changed);
   }
 
   /**

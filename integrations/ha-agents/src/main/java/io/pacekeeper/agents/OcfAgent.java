@@ -4,6 +4,7 @@ import io.pacekeeper.agents.host.AgentCatalog;
 import io.pacekeeper.agents.host.AgentMetadata;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.ExternalAgent;
+import io.pacekeeper.api.internal.AgentSecrets;
 import java.nio.file.Path;
 import java.util.SortedMap;
 
@@ -43,7 +44,8 @@ import java.util.SortedMap;
  *       --quorum} and {@code --cluster-id}.
  *   <li>{@code crm_mon} shows the nodes and the active instances once, as text or XML. The XML
  *       shows an unclean node as online until its lease has ended, because the node can still
- *       return with its promotion scores.
+ *       return with its promotion scores. It also says whether each clone is managed or disabled,
+ *       and lists the bans of each node.
  *   <li>{@code crm_resource} takes {@code --locate}, {@code --ban} with {@code --node}, and {@code
  *       --meta --get-parameter} for the settings of the caller's clone.
  * </ul>
@@ -68,6 +70,10 @@ import java.util.SortedMap;
  * <p>A permanent attribute overrides a transient one of the same name. A value has at most 4,096
  * characters. The transient attributes of a node may have 32,000 characters in total, and so may
  * its permanent ones.
+ *
+ * <p>An agent can report work of its own, such as a repair, with a sentence in a permanent
+ * attribute of its node. The history records the values of {@code #notice-INSTANCE} and {@code
+ * #warning-INSTANCE}, and the status shows the latter as a warning while that instance runs there.
  *
  * <p>A node's restart normally clears its transient attributes. If a resource keeps running in
  * maintenance during the restart, two kinds are restored:
@@ -154,11 +160,14 @@ public final class OcfAgent implements ExternalAgent {
    * Returns a copy with a parameter. The cluster stores it, so use {@link #secretFile} for
    * passwords.
    *
-   * @throws IllegalArgumentException if the agent has no such parameter
+   * @throws IllegalArgumentException if the agent has no such parameter, if the parameter is named
+   *     like a password, or if the value contains one
    */
   public OcfAgent parameter(String name, String value) {
     metadata.requireKnown(name);
-    return new OcfAgent(metadata, definition.with(name, value));
+    AgentDefinition changed = definition.with(name, value);
+    AgentSecrets.requireNone(changed);
+    return new OcfAgent(metadata, changed);
   }
 
   /**

@@ -50,10 +50,11 @@ final class LeftOut {
             + " op-restart-digest op-secure-params op-secure-digest");
   }
 
-  private final Consumer<String> listener;
+  private final Consumer<Omission> listener;
   private final Consumer<String> warnings;
   private final BiConsumer<String, Map<String, String>> entries;
   private final Set<String> told = new HashSet<>();
+  private final Set<Omission> omitted = new HashSet<>();
 
   /**
    * Makes one that names what decisions do not depend on.
@@ -61,7 +62,7 @@ final class LeftOut {
    * @param warnings is told, in a sentence, of what they would depend on
    */
   LeftOut(
-      Consumer<String> listener,
+      Consumer<Omission> listener,
       Consumer<String> warnings,
       BiConsumer<String, Map<String, String>> entries) {
     this.entries = entries;
@@ -82,7 +83,7 @@ final class LeftOut {
       for (int i = 0; i < element.getAttributeCount(); i++) {
         String name = element.getAttributeLocalName(i);
         if (!kept.contains(name)) {
-          tell("the attribute " + name + " of <" + element.getLocalName() + ">");
+          tell(new Omission(element.getLocalName(), name));
         }
       }
     }
@@ -97,7 +98,7 @@ final class LeftOut {
 
   /** Names an element that is passed over with all that is inside of it. */
   void element(String name) {
-    tell("<" + name + ">");
+    tell(new Omission(name, null));
   }
 
   /** Passes on an entry of a section that is left out. */
@@ -105,9 +106,9 @@ final class LeftOut {
     entries.accept(entry.name(), entry.attributes());
   }
 
-  private void tell(String what) {
-    if (told.add(what)) {
-      listener.accept(Refusals.shortened(what));
+  private void tell(Omission what) {
+    if (omitted.add(what)) {
+      listener.accept(what);
     }
   }
 }

@@ -101,6 +101,8 @@ record OcfActions(String node, AgentCatalog catalog, AgentFolder folder) {
     return errors
         .lines()
         .filter(line -> !line.isBlank() && !line.matches(".*(INFO|DEBUG): .*"))
+        // pgsqlms dumps its data over several lines.
+        .filter(line -> !line.matches("\\s*([\\[\\]{},]+|'.*',?)"))
         .reduce("", (earlier, last) -> last.strip());
   }
 }

@@ -11,16 +11,29 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Starts, stops and monitors systemd units, and answers as an OCF agent would. */
+/**
+ * Starts, stops and monitors systemd units, and answers as an OCF agent would.
+ *
+ * <p>systemd drops its connections when it executes itself anew, as after an update, while its
+ * units run on. That says nothing about a unit, so the call is repeated until the timeout.
+ */
 final class SystemdActions {
   static final String PREFIX = "systemd:";
 
   private static final Logger LOG = LoggerFactory.getLogger(SystemdActions.class);
   private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(10);
   private static final long POLL_NANOS = Duration.ofMillis(250).toNanos();
+
+  /** Only its words tell this apart, because systemctl also exits with 1 if a unit has failed. */
+  private static final Pattern NO_ANSWER =
+      Pattern.compile(
+          "Failed to connect to|Failed to get D-Bus connection|D-Bus connection terminated"
+              + "|Connection (reset|refused|timed out)|not connected|Broken pipe"
+              + "|disconnected|Failed to activate service");
 
   private final AgentCatalog catalog;
   private final AgentFolder folder;
@@ -62,19 +75,26 @@ final class SystemdActions {
     if (!action.equals("start") && !action.equals("stop")) {
       return new OcfStatus(OcfStatus.UNIMPLEMENTED, "a systemd unit has no " + action);
     }
+    boolean starts = action.equals("start");
     // First also for a stop: while the node's own unit is stopping, the order would hold it back.
-    override(instance, action.equals("start"), until);
-    ProgramExecution result = systemctl(instance, until, action, "--", unit(instance));
-    if (result.timedOut()) {
-      return new OcfStatus(result.status(), "");
-    }
-    // Only the state tells: a start succeeds without starting if a condition of the unit is false.
-    OcfStatus state = settledState(instance, until);
-    boolean inactive =
-        state.code() == OcfStatus.NOT_RUNNING || state.code() == OcfStatus.NOT_INSTALLED;
-    if (action.equals("start") ? state.isSuccess() : inactive) {
-      return new OcfStatus(OcfStatus.SUCCESS, "");
-    }
+    override(instance, starts, until);
+    ProgramExecution result;
+    OcfStatus state;
+    do {
+      result = systemctl(instance, until, action, "--", unit(instance));
+      if (result.timedOut()) {
+        return new OcfStatus(result.status(), "");
+      }
+      // Only the state tells: a start succeeds without starting if a unit's condition is false.
+      state = settledState(instance, until);
+      boolean inactive =
+          state.code() == OcfStatus.NOT_RUNNING || state.code() == OcfStatus.NOT_INSTALLED;
+      if (starts ? state.isSuccess() : inactive) {
+        return new OcfStatus(OcfStatus.SUCCESS, "");
+      }
+      // A failed stop costs the node, so it is repeated whatever the reason. To repeat a start that
+      // the unit has failed would delay its recovery.
+    } while ((starts ? isUnanswered(result) : result.status() != 0) && pause(until));
     return state.code() == ProgramExecution.TIMED_OUT
         ? state
         : new OcfStatus(
@@ -99,7 +119,10 @@ final class SystemdActions {
         unloaded.add(instance.name());
       }
       if (unloaded.contains(instance.name())) {
-        ProgramExecution reload = systemctl(instance, until, "daemon-reload");
+        ProgramExecution reload;
+        do {
+          reload = systemctl(instance, until, "daemon-reload");
+        } while (isUnanswered(reload) && pause(until));
         if (reload.status() != 0) {
           throw new IOException("systemctl daemon-reload has failed: " + reload.err().strip());
         }
@@ -116,16 +139,36 @@ final class SystemdActions {
     }
   }
 
-  /** Waits while systemd starts or stops the unit, because that is neither success nor failure. */
+  /**
+   * Waits while systemd starts or stops the unit, or does not answer, because that is neither
+   * success nor failure.
+   */
   private OcfStatus settledState(Instance instance, long until)
       throws IOException, InterruptedException {
     OcfStatus state = state(instance, until);
-    while (state.code() == ProgramExecution.TIMED_OUT
-        && until - System.nanoTime() > 2 * POLL_NANOS) {
-      TimeUnit.NANOSECONDS.sleep(POLL_NANOS);
-      state = state(instance, until);
+    while (state.code() == ProgramExecution.TIMED_OUT && pause(until)) {
+      OcfStatus next = state(instance, until);
+      // The timeout may end the last call before it gives a reason.
+      state = next.code() == state.code() && next.reason().isEmpty() ? state : next;
     }
     return state;
+  }
+
+  /** Waits before another call, or returns false if no time is left for one. */
+  private static boolean pause(long until) throws InterruptedException {
+    if (until - System.nanoTime() <= 2 * POLL_NANOS) {
+      return false;
+    }
+    TimeUnit.NANOSECONDS.sleep(POLL_NANOS);
+    return true;
+  }
+
+  private static boolean isUnanswered(ProgramExecution result) {
+    return result.status() != 0 && !lacksSystemd(result) && NO_ANSWER.matcher(result.err()).find();
+  }
+
+  private static boolean lacksSystemd(ProgramExecution result) {
+    return result.err().contains("not been booted with systemd");
   }
 
   /** Returns a timeout if there is no result yet. */
@@ -137,9 +180,9 @@ final class SystemdActions {
       return new OcfStatus(result.status(), "");
     }
     if (result.status() != 0) {
-      boolean absent = result.err().contains("not been booted with systemd");
       return new OcfStatus(
-          absent ? OcfStatus.NOT_INSTALLED : OcfStatus.ERROR, result.err().strip());
+          lacksSystemd(result) ? OcfStatus.NOT_INSTALLED : ProgramExecution.TIMED_OUT,
+          result.err().strip());
     }
     Properties unit = new Properties();
     unit.load(new StringReader(result.out()));

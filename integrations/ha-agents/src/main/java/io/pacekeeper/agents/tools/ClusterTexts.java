@@ -3,10 +3,16 @@ package io.pacekeeper.agents.tools;
 import com.google.common.xml.XmlEscapers;
 import io.pacekeeper.agents.tools.Attribute.Scope;
 import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
+import io.pacekeeper.api.Role;
+import io.pacekeeper.api.Score;
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.core.cib.ClusterProperty;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.constraint.RuleLocations.Preference;
+import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
@@ -18,6 +24,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Puts a cluster into the words of Pacemaker's tools. */
@@ -55,7 +62,11 @@ final class ClusterTexts {
     for (NodeState node : view.cib().nodes().values()) {
       node.resources().forEach((name, state) -> addInstance(node.name(), name, state));
     }
+    view.cib().resources().values().forEach(this::addClone);
     element("  </resources>");
+    element("  <bans>");
+    view.cib().nodes().values().forEach(this::addBans);
+    element("  </bans>");
     element("  <status code='0' message='OK'/>");
     element("</pacemaker-result>");
     texts.put("xml", xml.toString());
@@ -162,6 +173,40 @@ final class ClusterTexts {
     element("    </resource>");
     text.append("  * %s\t(%s):\t %s %s\n".formatted(name, type, failed ? "FAILED" : role, node));
     addLine("places/" + id, promoted ? node + " Promoted" : node);
+  }
+
+  private void addClone(ResourceDefinition definition) {
+    if (definition.agent() != null && definition.cloning() != null) {
+      element(
+          "    <clone id='?' managed='?' disabled='?'/>",
+          definition.id(),
+          view.cib().manages(definition),
+          definition.targetRole() == TargetRole.STOPPED);
+    }
+  }
+
+  private void addBans(NodeState node) {
+    for (ResourceDefinition definition : view.cib().resources().values()) {
+      if (definition.agent() != null) {
+        definition.locations().stream()
+            .filter(node::isMatchedBy)
+            .forEach(one -> addBan(definition.id(), node, one, Objects.toString(one.rule(), "")));
+      }
+    }
+    for (Preference one : view.cib().graph().locations().on(node.name(), node.attributes())) {
+      addBan(one.resource(), node, one.location(), RuleText.format(one.source().location().rule()));
+    }
+  }
+
+  private void addBan(String resource, NodeState node, LocationConstraint location, String rule) {
+    if (location.score() == -Score.INFINITY) {
+      element(
+          "    <ban resource='?' node='?' promoted-only='?' rule='?'/>",
+          resource,
+          node.name(),
+          location.role() == Role.PROMOTED,
+          rule);
+    }
   }
 
   /** Agents look for "Promoted" to find out whether a primary serves. */

@@ -12,6 +12,7 @@ import io.pacekeeper.core.document.LeaseDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.Transaction;
+import io.pacekeeper.core.status.AgentMessages;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.runtime.external.AgentStore;
 import java.time.ZoneOffset;
@@ -87,10 +88,13 @@ record StoredAttributes(String node, AgentStore store) {
   private Document changed(ClusterView view, Attribute attribute, @Nullable String value)
       throws ToolFailure {
     String owner = attribute.node().isEmpty() ? "the cluster" : attribute.node();
-    // The history leaves out the value, which could be a password.
+    boolean message =
+        attribute.name().startsWith(AgentMessages.WARNING)
+            || attribute.name().startsWith(AgentMessages.NOTICE);
+    // The history leaves out other values, which could be passwords.
     ChangeNote note =
-        new ChangeNote(
-            AUTHOR, "crm_attribute", view.now(), node, attribute.name() + " of " + owner);
+        new ChangeNote(AUTHOR, "crm_attribute", view.now(), node, null)
+            .of(message && value != null ? value : attribute.name() + " of " + owner);
     NodeDocument settings = settings(view, attribute.node());
     return switch (attribute.scope()) {
       case CLUSTER ->
@@ -98,6 +102,9 @@ record StoredAttributes(String node, AgentStore store) {
       case PERMANENT -> {
         Map<String, String> after = attribute.set(settings.attributes(), value);
         NodeDocument.Transients transients = settings.transients();
+        if (message && value == null) {
+          yield settings.withScores(after); // The end of a message is no news.
+        }
         // A transient score would hide this one.
         yield attribute.isScore()
             ? settings

@@ -9,6 +9,7 @@ import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.core.controller.Callback;
+import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.NodeDocument;
@@ -101,6 +102,23 @@ class ClusterToolsTest {
     assertThat(store.read().cib().resources().get("web").locations())
         .singleElement()
         .matches(ban -> "node1".equals(ban.node()) && ban.score() == -Score.INFINITY);
+    assertThat(run("crm_mon -1X").replace('"', '\''))
+        .contains(
+            "<clone id='web' managed='true' disabled='false'/>",
+            "<ban resource='web' node='node1' promoted-only='false' rule=''/>");
+  }
+
+  @Test
+  void theHistoryHasTheValuesOfMessagesAndOfNoOtherAttribute() throws Exception {
+    run(
+        "for name in '#warning-web' '#notice-web' key; do"
+            + " crm_attribute -N node1 -n $name -v \"text of $name\";"
+            + " crm_attribute -N node1 -n $name -D; done");
+
+    assertThat(store.read().document(DocumentKey.node("node1"), NodeDocument.class).changes())
+        .extracting(ChangeNote::what)
+        .containsExactly(
+            "text of #warning-web", "text of #notice-web", "key of node1", "key of node1");
   }
 
   @Test

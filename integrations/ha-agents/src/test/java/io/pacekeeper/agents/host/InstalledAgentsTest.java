@@ -69,6 +69,25 @@ class InstalledAgentsTest {
         .hasMessageContaining("needs the parameter ip");
   }
 
+  @Test
+  void aPasswordIsRefusedWithoutShowingItAndItsFileIsAccepted() {
+    OcfAgent dummy = OcfAgent.of("ocf:pacemaker:Dummy");
+    FenceAgent ipmi = FenceAgent.of("fence_ipmilan");
+    Path file = folder.resolve("secret");
+
+    assertThatThrownBy(() -> dummy.parameter("passwd", "hunter2"))
+        .hasMessageContaining("secretFile(\"passwd\", path)")
+        .hasMessageNotContaining("hunter2");
+    assertThatThrownBy(() -> dummy.parameter("fake", "https://ann:hunter2@web/status"))
+        .hasMessageContaining("secretFile(\"fake\", path)")
+        .hasMessageNotContaining("hunter2");
+    assertThatThrownBy(() -> ipmi.parameter("password", "hunter2"))
+        .hasMessageContaining("secretFile(\"password\", path)");
+
+    assertThat(dummy.secretFile("passwd", file).parameters()).containsOnlyKeys("passwd@file");
+    assertThat(ipmi.secretFile("password", file)).asString().contains("password@file");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"ocf:heartbeat:Stateful", "ocf:pacemaker:Stateful"})
   void statefulGoesThroughItsLife(String name) throws Exception {

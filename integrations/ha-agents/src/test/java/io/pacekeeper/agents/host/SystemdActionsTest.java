@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -170,13 +171,64 @@ class SystemdActionsTest {
   }
 
   @Test
+  @Tag("slow")
   void aFailureOfSystemctlProvesNothingUnlessThereIsNoSystemd() throws Exception {
+    host.timeout = Duration.ofSeconds(3);
+
     assertThatThrownBy(() -> host.run(scripted("echo no bus >&2; exit 1"), new Callback.Probe()))
-        .hasMessage("error: no bus");
+        .hasMessage("timed out: no bus");
     assertThat(
             host.run(
                 scripted("echo not been booted with systemd >&2; exit 1"), new Callback.Probe()))
         .isEqualTo(Found.MISSING);
+  }
+
+  @ParameterizedTest
+  @Tag("slow")
+  @CsvSource({
+    "MONITOR,show,Failed to get properties: Connection reset by peer",
+    "STOP,show,Failed to connect to bus: Connection refused",
+    "STOP,stop,words that no version has used yet",
+    "START,show,Failed to get properties: Connection timed out",
+    "START,start,Failed to connect to bus: No such file or directory",
+    "START,start,Failed to start web.service: Transport endpoint is not connected",
+    "START,start,Warning! D-Bus connection terminated.",
+    "START,daemon-reload,Failed to reload daemon: Connection reset by peer"
+  })
+  void aCallThatSystemdDoesNotAnswerIsRepeated(Operation operation, String verb, String error)
+      throws Exception {
+    Files.writeString(folder.resolve("state"), operation == Operation.START ? "failed" : "active");
+    Resource.Builder web =
+        scripted(
+            """
+            if [ $1 = %s ] && [ $(grep -c $1 calls) -le 2 ]; then echo '%s' >&2; exit 1; fi
+            case $1 in
+              start) echo active >state ;;
+              stop) echo inactive >state ;;
+              show) echo LoadState=loaded; echo ActiveState=$(cat state) ;;
+            esac
+            """
+                .formatted(verb, error));
+
+    host.run(web, operation);
+
+    assertThat(host.lines("calls")).filteredOn(verb::equals).hasSize(3);
+    assertThat(host.lines("state"))
+        .containsExactly(operation == Operation.STOP ? "inactive" : "active");
+  }
+
+  @Test
+  void aStartThatTheUnitHasFailedIsNotRepeated() throws Exception {
+    Resource.Builder web =
+        scripted(
+            """
+            [ $1 != start ] || { echo Job for web.service failed >&2; exit 1; }
+            echo LoadState=loaded; echo ActiveState=failed
+            """);
+
+    assertThatThrownBy(() -> host.run(web, Operation.START))
+        .hasMessage("error: Job for web.service failed");
+    assertThat(host.lines("calls")).containsOnlyOnce("start");
   }
 
   private Path override(String unit) {

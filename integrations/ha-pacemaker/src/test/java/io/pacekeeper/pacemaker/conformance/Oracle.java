@@ -24,6 +24,14 @@ import java.util.Map;
  *       and the arguments of {@code crm_simulate}, separated by vertical bars.
  * </ul>
  *
+ * <p>With this module's test classes on the class path, these commands compare the scenarios and
+ * random clusters:
+ *
+ * <pre>
+ * java -Dpacemaker.oracle=FOLDER io.pacekeeper.pacemaker.conformance.Conformance
+ * java io.pacekeeper.pacemaker.fuzz.Fuzz 0 1300
+ * </pre>
+ *
  * @param folder where the lists are
  * @param files where the clusters and the decisions are
  */

@@ -1,0 +1,86 @@
+# shellcheck shell=bash
+# Reads the database of this host. The caller sets data to its folder, and bin to the folder with the programs of PostgreSQL.
+# shellcheck disable=SC2154
+
+export LC_ALL=C # The output of the programs is parsed.
+
+fail() {
+  echo "pk-paf: $*" >&2
+  exit 1
+}
+
+# Sets bin from the folder that is the agent's bindir.
+find_programs() {
+  bin=$(readlink -f "$1/postgres")
+  bin=${bin%/*}
+}
+
+# A prefix for commands. Unlike runuser, it puts no process between a signal and the command.
+if [ "$EUID" = 0 ]; then
+  postgres_user=(setpriv --reuid=postgres --regid=postgres --init-groups)
+else
+  postgres_user=()
+fi
+
+as_postgres() {
+  "${postgres_user[@]}" "$@"
+}
+
+control() { # FIELD
+  "$bin/pg_controldata" "$data" | sed -n "s/^$1: *//p"
+}
+
+# Also finds the processes that outlive a killed postmaster, or a deleted folder.
+has_processes() {
+  local pid folder links
+  ! { read -r pid <"$data/postmaster.pid" && [ "/proc/$pid/cwd" -ef "$data" ]; } 2>/dev/null || return 0
+  folder=$(readlink -m "$data")
+  mapfile -t links < <(grep -slx postgres /proc/[0-9]*/comm | sed 's/comm$/cwd/')
+  [ ${#links[@]} -gt 0 ] && grep -qFx -e "$folder" -e "$folder (deleted)" < <(as_postgres readlink "${links[@]}")
+}
+
+# The agent cannot check a host without a database, so a new host gets an empty one with this mark.
+is_placeholder() {
+  [ -e "$data/pk-paf.empty" ]
+}
+
+# Lets a primary that has crashed redo its log, while no client can connect.
+recover() {
+  # The control file of a fresh copy also says that it is a running primary.
+  [ ! -e "$data/backup_label" ] || return 0
+  case $(control 'Database cluster state') in
+    'in production' | 'in crash recovery' | 'shutting down')
+      rm -f "$data/standby.signal"
+      as_postgres "$bin/postgres" --single -D "$data" postgres </dev/null >/dev/null
+      ;;
+  esac
+}
+
+# Raises timeline to the newest one that has a record in the log. The control file learns of one only at its first checkpoint.
+find_newest_timeline() {
+  local file hex
+  for file in "$data"/pg_wal/*.history; do
+    hex=${file: -16:8}
+    if [ -e "$file" ] && ((0x$hex > timeline)) && compgen -G "$data/pg_wal/$hex????????????????" >/dev/null &&
+      "$bin/pg_waldump" -p "$data/pg_wal" -t $((0x$hex)) -s "$(tail -1 "$file" | cut -f2)" -n 1 &>/dev/null; then
+      timeline=$((0x$hex))
+    fi
+  done
+}
+
+own_timeline() {
+  local timeline
+  timeline=$(control "Latest checkpoint's TimeLineID") && find_newest_timeline && echo "$timeline"
+}
+
+# Prints a position such as 1/A0 as a number.
+bytes() {
+  echo $(((0x${1%/*} << 32) + 0x${1#*/}))
+}
+
+# Succeeds if a history file includes a timeline up to a position, so that a server which has got there can follow.
+leads_through() { # HISTORY TIMELINE BYTES
+  local end
+  end=$(awk -v timeline="$2" '$1 == timeline { print $2 }' <<<"$1")
+  [ -n "$end" ] && (($3 <= $(bytes "$end")))
+}
