@@ -62,6 +62,7 @@ import picocli.CommandLine.ScopeType;
     footer = {
       "",
       "Exit status: 0 success, 1 failure, 2 invalid command line;",
+      "1 also if a change is refused or not finished, or if its outcome is unknown;",
       "pk status and pk verify also return 3 and 4: see their help.",
       "Set options of the ZooKeeper client, such as TLS, in PACEKEEPER_JAVA_OPTS: -Dname=value"
     })

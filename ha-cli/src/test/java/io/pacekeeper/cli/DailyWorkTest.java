@@ -104,7 +104,7 @@ class DailyWorkTest {
   void aRestartStopsAndStartsIt() {
     assertThat(shop.done("resource", "restart", "search"))
         .contains("search: stopped\n", "search: started on node")
-        .endsWith("search was restarted\n");
+        .contains("search was restarted\n");
     assertThat(shop.status()).doesNotContain("disabled");
   }
 
@@ -128,7 +128,7 @@ class DailyWorkTest {
     assertThat(shop.active).doesNotContainKey("search");
     assertThat(shop.done("resource", "enable", "search", "--everybody", "--wait"))
         .startsWith("search is no longer disabled\n")
-        .endsWith("search is started\n");
+        .contains("search is started\nnow on node");
   }
 
   @Test
@@ -138,7 +138,7 @@ class DailyWorkTest {
     shop.failing.add("start search");
     assertThat(shop.refused("resource", "restart", "search"))
         .startsWith("search was stopped, and cannot run on any node now (its start failed on node")
-        .endsWith("no disk); to see why, run pk resource explain search");
+        .contains("no disk); to see why, run pk resource explain search; now stopped: search");
     assertThat(shop.status()).contains("search start on node", "failcount INFINITY");
     shop.failing.clear();
 
@@ -164,7 +164,7 @@ class DailyWorkTest {
     String home = shop.home("billing");
     shop.failing.add("stop billing");
     assertThat(shop.refused("resource", "restart", "billing"))
-        .isEqualTo(
+        .startsWith(
             "billing is blocked because it failed to stop on %s; see pk status, then run pk resource cleanup billing"
                 .formatted(home));
     assertThat(shop.active).containsEntry("billing", home);

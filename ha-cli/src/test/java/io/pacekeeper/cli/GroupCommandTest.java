@@ -201,7 +201,7 @@ class GroupCommandTest {
     String there = other("disk");
     String here = there.equals("node1") ? "node2" : "node1";
     assertThat(done("node", "standby", here, "--wait"))
-        .endsWith("no resource is active on " + here + "\n");
+        .contains("no resource is active on " + here + "\nnow on " + there + ": ");
     assertThat(done("resource", "locate", "books")).doesNotContain(here);
     await().atMost(TIMEOUT).untilAsserted(() -> assertAllOn(there));
     done("node", "unstandby", here);

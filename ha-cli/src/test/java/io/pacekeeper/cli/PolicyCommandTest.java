@@ -79,7 +79,7 @@ class PolicyCommandTest {
               "move billing from node1 to node2: node2 has fewer resources",
               "--max-moves is 1, so further moves may remain: raise it, or rebalance again");
       assertThat(shop.refused("rebalance")).endsWith("use --yes");
-      assertThat(shop.done("rebalance", "--yes")).endsWith("2 moves are done\n");
+      assertThat(shop.done("rebalance", "--yes")).contains("2 moves are done\n");
       assertThat(shop.active.values()).containsExactlyInAnyOrder("node1", "node2", "node3");
       assertThat(shop.done("constraint")).doesNotContain("cli-");
       assertThat(shop.done("rebalance")).contains("nothing changed");

@@ -1,8 +1,5 @@
 package io.pacekeeper.examples;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.fencing.FencingDevice;
@@ -25,7 +22,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /**
  * A complete fencing device, which cuts the power of a host through its management board (BMC),
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
  */
 public final class RedfishDevice implements FencingDevice {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Set<Integer> REDIRECTS = Set.of(301, 302, 307, 308);
+  private static final int MAX_REDIRECTS = 5;
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -83,7 +86,7 @@ public final class RedfishDevice implements FencingDevice {
 
   @Override
   public PowerState status(FencingTarget host) throws IOException, InterruptedException {
-    return switch (system(host).path("PowerState").asText()) {
+    return switch (system(host).path("PowerState").asString("")) {
       case "Off" -> PowerState.OFF;
       case "On" -> PowerState.ON;
       default -> PowerState.UNKNOWN; // A host that is "PoweringOff" may still run.
@@ -106,7 +109,7 @@ public final class RedfishDevice implements FencingDevice {
 
   /** Each board announces its own address. Only the path counts, so the login stays with it. */
   private URI resetAction(FencingTarget host) throws IOException, InterruptedException {
-    String target = system(host).at("/Actions/#ComputerSystem.Reset/target").asText();
+    String target = system(host).at("/Actions/#ComputerSystem.Reset/target").asString("");
     if (target.isEmpty()) {
       throw new IOException(host.port() + " has no reset action: give the address of a system");
     }
@@ -119,7 +122,11 @@ public final class RedfishDevice implements FencingDevice {
   }
 
   private JsonNode system(FencingTarget host) throws IOException, InterruptedException {
-    return JSON.readTree(send(request(host, URI.create(host.port()))));
+    try {
+      return JSON.readTree(send(request(host, URI.create(host.port()))));
+    } catch (JacksonException e) {
+      throw new IOException(e.getMessage(), e);
+    }
   }
 
   private void post(FencingTarget host, URI address, String json)
@@ -138,12 +145,33 @@ public final class RedfishDevice implements FencingDevice {
 
   private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
     HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+    // HttpClient would follow a redirect to any host, and turn a POST into a GET at 301 and 302.
+    for (int i = 0; i < MAX_REDIRECTS && REDIRECTS.contains(response.statusCode()); i++) {
+      response = http.send(request.uri(redirect(response)).build(), BodyHandlers.ofString());
+    }
     if (response.statusCode() / 100 != 2) {
       String status = response.uri() + " answers with status " + response.statusCode();
       String reason = reason(response.body());
       throw new IOException(reason.isEmpty() ? status : status + ": " + reason);
     }
     return response.body();
+  }
+
+  /** Another board must not get the login, and its power state says nothing about this host. */
+  private static URI redirect(HttpResponse<?> response) throws IOException {
+    URI from = response.uri();
+    URI to = response.headers().firstValue("Location").map(from::resolve).orElse(from);
+    if (!origin(to).equalsIgnoreCase(origin(from))) {
+      throw new IOException(
+          from + " redirects to " + to + ": if that is the host's board, give that address");
+    }
+    return to;
+  }
+
+  private static String origin(URI address) {
+    int standard = "https".equalsIgnoreCase(address.getScheme()) ? 443 : 80;
+    int port = address.getPort() < 0 ? standard : address.getPort();
+    return address.getScheme() + "://" + address.getHost() + ":" + port;
   }
 
   /**
@@ -155,11 +183,11 @@ public final class RedfishDevice implements FencingDevice {
       JsonNode error = JSON.readTree(body).path("error");
       JsonNode first = error.path("@Message.ExtendedInfo").path(0);
       return Stream.of(first.path("Message"), first.path("MessageId"), error.path("message"))
-          .filter(JsonNode::isTextual)
-          .map(JsonNode::asText)
+          .filter(JsonNode::isString)
+          .map(JsonNode::asString)
           .findFirst()
           .orElse(body.strip());
-    } catch (JsonProcessingException notJson) {
+    } catch (JacksonException notJson) {
       return body.strip();
     }
   }

@@ -26,6 +26,9 @@ final class FakeBoard implements AutoCloseable {
   private String error = "";
   private boolean stuck;
   private boolean silent;
+  private int redirect;
+  private String location = "";
+  private int requests;
 
   FakeBoard() {
     try {
@@ -70,11 +73,26 @@ final class FakeBoard implements AutoCloseable {
     target = address;
   }
 
+  /** From now on the board redirects each address that lacks its last slash. */
+  synchronized void redirect(int status) {
+    redirect = status;
+  }
+
+  /** From now on the board redirects each request to this address. */
+  synchronized void redirectTo(String address) {
+    location = address;
+  }
+
+  synchronized int requests() {
+    return requests;
+  }
+
   synchronized void silence() {
     silent = true;
   }
 
   private synchronized void answer(HttpExchange exchange) throws IOException {
+    requests++;
     if (silent) {
       return;
     }
@@ -83,6 +101,12 @@ final class FakeBoard implements AutoCloseable {
     String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     if (!login.equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       exchange.sendResponseHeaders(401, -1);
+    } else if (!location.isEmpty()) {
+      exchange.getResponseHeaders().add("Location", location);
+      exchange.sendResponseHeaders(307, -1);
+    } else if (redirect != 0 && !request.endsWith("/")) {
+      exchange.getResponseHeaders().add("Location", exchange.getRequestURI() + "/");
+      exchange.sendResponseHeaders(redirect, -1);
     } else if (request.equals("GET " + SYSTEM)) {
       tellPower(exchange);
     } else if (!request.equals("POST " + RESET)) {

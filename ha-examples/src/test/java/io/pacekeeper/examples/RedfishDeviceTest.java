@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The device alone. Most tests come from the contract. */
 @Tag("slow")
@@ -113,6 +114,37 @@ class RedfishDeviceTest extends FencingDeviceContract {
     board.announce("");
 
     assertThatThrownBy(() -> newDevice().monitor(target())).hasMessageContaining("no reset action");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {301, 302, 307, 308})
+  void aRedirectWithinTheBoardIsFollowed(int status) throws Exception {
+    board.redirect(status);
+    board.announce("/redfish/v1/Systems/1/Actions/ComputerSystem.Reset");
+    FencingTarget host = new FencingTarget("node1", board.system().replaceAll("/$", ""), TIMEOUT);
+
+    assertThat(newDevice().monitor(host).isSuccess()).isTrue();
+    assertThat(newDevice().off(host).isSuccess()).isTrue();
+    assertThat(board.isOff()).isTrue();
+  }
+
+  @Test
+  void aRedirectToAnotherBoardIsRefused() {
+    try (FakeBoard other = new FakeBoard()) {
+      board.redirectTo(other.system());
+
+      assertThatThrownBy(() -> newDevice().off(target()))
+          .hasMessageContaining("redirects to " + other.system());
+      assertThat(other.requests()).isZero();
+    }
+  }
+
+  @Test
+  void aCircleOfRedirectsEnds() {
+    board.redirectTo(board.system());
+
+    assertThatThrownBy(() -> newDevice().off(target())).hasMessageContaining("status 307");
+    assertThat(board.requests()).isBetween(2, 10);
   }
 
   @Test

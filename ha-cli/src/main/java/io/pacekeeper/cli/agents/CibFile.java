@@ -5,9 +5,11 @@ import com.google.common.collect.ListMultimap;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.core.policy.working.WorkingNode;
+import io.pacekeeper.pacemaker.CibImport;
 import io.pacekeeper.pacemaker.CibLimits;
 import io.pacekeeper.pacemaker.CibReader;
 import io.pacekeeper.pacemaker.InvalidCibException;
+import io.pacekeeper.pacemaker.Omission;
 import io.pacekeeper.runtime.file.FileProblem;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +31,7 @@ final class CibFile {
    * What the reader leaves out of the header and the status, and the sections that are read here.
    */
   private static final Pattern BOOKKEEPING =
-      Pattern.compile(".*<(cib|node_state|ticket_state|lrm\\w*|acls|alerts|fencing-topology)>");
+      Pattern.compile("cib|node_state|ticket_state|lrm\\w*|acls|alerts|fencing-topology");
 
   private static final Map<String, String> SECTIONS =
       Map.of(
@@ -47,17 +49,18 @@ final class CibFile {
   static ImportedCluster read(Path file, Instant now) {
     ListMultimap<String, Map<String, String>> entries = LinkedListMultimap.create();
     List<String> warnings = new ArrayList<>();
-    List<String> leftOut = new ArrayList<>();
+    List<Omission> leftOut = new ArrayList<>();
     try (InputStream in = Files.newInputStream(file)) {
       PacemakerCluster cib =
           PacemakerCluster.of(
-              new CibReader(CibLimits.DEFAULT, entries::put).read(in, leftOut::add, warnings::add),
+              CibImport.read(
+                  new CibReader(CibLimits.DEFAULT, entries::put), in, leftOut::add, warnings::add),
               now);
       cib.differences().addAll(warnings);
-      leftOut.removeIf(BOOKKEEPING.asMatchPredicate());
-      for (String what : leftOut) {
-        (what.contains(" description ") ? cib.differences() : cib.unsupported())
-            .add(what + " is not imported");
+      leftOut.removeIf(what -> BOOKKEEPING.matcher(what.element()).matches());
+      for (Omission what : leftOut) {
+        ("description".equals(what.attribute()) ? cib.differences() : cib.unsupported())
+            .add(what.words() + " is not imported");
       }
       entries.keySet().stream()
           .map(SECTIONS::get)

@@ -160,7 +160,7 @@ public final class ClusterImport implements Callable<Integer> {
       DocumentKey key = DocumentKey.lease(node);
       steps.add(Transaction.write(key, stored.get(key), ImportedHost.lease(config, view.now())));
     }
-    if (client.write(new Transaction(steps)) != WriteResult.WRITTEN) {
+    if (client.writeChange(new Transaction(steps), documents) != WriteResult.WRITTEN) {
       throw new HaException(
           "the cluster changed, or did not answer: see pk resource config, and try again");
     }

@@ -52,7 +52,8 @@ public final class HostRun implements Callable<Integer> {
       names = "--peer-port",
       paramLabel = "PORT",
       description =
-          "A UDP port on which nodes keep each other's leases while the store is away; 0 takes a free one.")
+          "A UDP port on which nodes keep each other's leases while the store is away; 0 takes a free one."
+              + " Default: $$PACEKEEPER_PEER_PORT.")
   private @Nullable Integer peerPort;
 
   @Option(
@@ -165,8 +166,13 @@ public final class HostRun implements Callable<Integer> {
   }
 
   private NodeBuilder<?> withPeers(NodeBuilder<?> builder) {
+    String variable = ((RootCommand) spec.root().userObject()).variable("PACEKEEPER_PEER_PORT");
     if (peerPort != null) {
       builder.peerPort(peerPort);
+    } else if (variable.matches("\\d{1,5}")) {
+      builder.peerPort(Integer.parseInt(variable));
+    } else if (!variable.isEmpty()) {
+      throw new HaException("invalid PACEKEEPER_PEER_PORT " + variable + ": use 0 to 65535");
     }
     if (peerBindAddress != null) {
       builder.peerBindAddress(peerBindAddress);

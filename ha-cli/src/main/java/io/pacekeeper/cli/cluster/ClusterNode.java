@@ -21,6 +21,8 @@ import io.pacekeeper.store.ClusterClient;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -54,8 +56,9 @@ final class ClusterNode extends CommandGroup {
       name = "add",
       sortOptions = false,
       description = {
-        "Adds a node to a cluster that was set up.",
-        "Its JVM waits for pk cluster start unless you use --enable or --start."
+        "Adds a node to the cluster.",
+        "Its JVM waits for pk cluster start unless you use --enable or --start.",
+        "An open cluster stays open, and a new JVM joins it by itself."
       })
   static final class Add implements Callable<Integer> {
     @Spec private CommandSpec spec;
@@ -82,17 +85,22 @@ final class ClusterNode extends CommandGroup {
         // Read this first, because the JVM may start to join as soon as the node is added.
         NodeSnapshot before = ClusterSnapshot.of(client).node(node);
         add(client, note);
-        NodeSnapshot current = ClusterSnapshot.of(client).node(node);
+        ClusterSnapshot after = ClusterSnapshot.of(client);
+        NodeSnapshot current = after.node(node);
+        boolean open = after.config().nodes() == null;
         out.println(
-            "%s: added%s, %s"
+            "%s: %s%s, %s"
                 .formatted(
                     node,
+                    open ? "may join the open cluster" : "added",
                     before.process() == null ? ", its JVM is not running yet" : before.place(),
                     current.participation().enabled() ? "enabled" : "disabled"));
         if (start) {
           new ParticipationProgress(client, out, note)
               .begun(List.of(node))
               .start(List.of(node), limit);
+        } else if (open && waitsForStart(current)) {
+          out.println("It still waits: " + startAdvice(node) + ".");
         }
       }
       return ExitStatus.DONE;
@@ -105,27 +113,31 @@ final class ClusterNode extends CommandGroup {
             ClusterSnapshot snapshot = ClusterSnapshot.of(client);
             NodeSnapshot current = snapshot.node(node);
             SortedMap<String, Integer> nodes = config.nodes();
-            if (nodes == null) {
-              throw new HaException(
-                  "the cluster is open: every node may join, so there is no need to add one"
-                      + (waitsForStart(current) ? "; " + startAdvice(node) : ""));
-            }
             requireNew(config, current);
             requireNotTooOld(config, current);
-            SortedMap<String, Integer> all = new TreeMap<>(nodes);
-            int next = nodes.values().stream().mapToInt(Integer::intValue).max().orElse(0) + 1;
-            all.putIfAbsent(node, next);
             SortedMap<String, Participation> participation = new TreeMap<>(config.participation());
-            if (!nodes.containsKey(node) || enable) {
+            if (enable && nodes == null) {
+              participation.remove(node); // It is the default, and an entry would keep the name.
+            } else if (enable || !config.admits(node)) {
               participation.put(node, new Participation(enable, null));
             }
-            ConfigDocument listed = config.withNodes(all).withParticipation(participation);
+            ConfigDocument listed =
+                config
+                    .withNodes(nodes == null ? null : including(nodes))
+                    .withParticipation(participation);
             ConfigDocument wanted =
                 ParticipationChange.of(listed, note)
                     .want(current, start || current.state() == NodeSnapshot.State.STARTED)
                     .in(listed);
             return wanted.equals(listed) && !listed.equals(config) ? listed.with(note) : wanted;
           });
+    }
+
+    private SortedMap<String, Integer> including(SortedMap<String, Integer> nodes) {
+      SortedMap<String, Integer> all = new TreeMap<>(nodes);
+      all.putIfAbsent(
+          node, nodes.values().stream().mapToInt(Integer::intValue).max().orElse(0) + 1);
+      return all;
     }
 
     /**
@@ -159,7 +171,7 @@ final class ClusterNode extends CommandGroup {
       sortOptions = false,
       description = {
         "Deletes a node from the cluster, with all its data except its lease and its terms as DC.",
-        "The node must be stopped and clean unless you use --force."
+        "A node that takes part first hands over its resources. Its JVM keeps running."
       })
   static final class Delete implements Callable<Integer> {
     @Spec private CommandSpec spec;
@@ -171,7 +183,7 @@ final class ClusterNode extends CommandGroup {
     @Option(
         names = "--force",
         description =
-            "Stops the node first if it takes part. If it is unclean, confirms it dead as pk fence"
+            "If the node is unclean, confirms it dead as pk fence"
                 + " confirm does: use this only if you have checked that its JVM is gone or its"
                 + " host is off.")
     private boolean force;
@@ -195,14 +207,17 @@ final class ClusterNode extends CommandGroup {
         }
         snapshot.requireNode(node);
         NodeSnapshot current = snapshot.node(node);
-        requireOthers(snapshot.config());
-        NodeState state = client.view().cib().nodes().get(node);
+        Map<String, NodeState> all = client.view().cib().nodes();
+        requireOthers(snapshot.config(), all.keySet(), current);
+        NodeState state = all.get(node);
         // The lease may have ended while the host still runs resources of external agents.
         boolean unclean =
             current.state() == NodeSnapshot.State.UNCLEAN
                 || (state != null && state.membership() == NodeState.Membership.UNCLEAN);
-        if (!force) {
-          requireNotActive(current, unclean);
+        if (unclean && !force) {
+          throw new HaException(
+              "%s is unclean: its resources may still be active, and could run twice; wait until it is fenced, or check that its JVM is gone or its host is off and use --force"
+                  .formatted(node));
         }
         ChangeNote note = CommandAuthor.note(spec, "node delete " + node);
         if (unclean && current.process() == null) {
@@ -218,26 +233,13 @@ final class ClusterNode extends CommandGroup {
       return ExitStatus.DONE;
     }
 
-    private void requireNotActive(NodeSnapshot current, boolean unclean) {
-      if (current.state() == NodeSnapshot.State.STARTED) {
-        throw new HaException(
-            "%s takes part%s; stop it first with pk cluster stop %s, or use --force"
-                .formatted(
-                    node,
-                    current.active().isEmpty()
-                        ? ""
-                        : " and runs " + String.join(", ", current.active()),
-                    node));
-      }
-      if (unclean) {
-        throw new HaException(
-            "%s is unclean: its resources may still be active, and could run twice; wait until it is fenced, or check that its JVM is gone or its host is off and use --force"
-                .formatted(node));
-      }
-    }
-
-    private void requireOthers(ConfigDocument config) {
-      if (config.nodes() != null && config.nodes().keySet().equals(java.util.Set.of(node))) {
+    /** An open cluster may lose its last node, but stopping that one would be an outage. */
+    private void requireOthers(ConfigDocument config, Set<String> all, NodeSnapshot current) {
+      boolean last =
+          config.nodes() != null
+              ? config.nodes().keySet().equals(Set.of(node))
+              : all.equals(Set.of(node)) && current.state() == NodeSnapshot.State.STARTED && !force;
+      if (last) {
         throw new HaException(
             "%s is the last node of the cluster; to delete the cluster, run pk cluster destroy"
                 .formatted(node));

@@ -7,7 +7,6 @@ import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.Participation;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -77,16 +76,6 @@ record NodeSnapshot(
   boolean isWanted() {
     String process = process();
     return process == null ? participation.enabled() : participation.isWanted(process);
-  }
-
-  /** Returns the resources that the node reports as possibly active. */
-  List<String> active() {
-    return state() != State.STARTED || report == null
-        ? List.of()
-        : report.resources().entrySet().stream()
-            .filter(entry -> entry.getValue().phase().isPossiblyActive())
-            .map(java.util.Map.Entry::getKey)
-            .toList();
   }
 
   /** Returns a line on what a node that has left has not stopped, as in maintenance. */

@@ -200,7 +200,9 @@ public final class ConfigCommand extends CommandGroup {
       ConfigDocument noted = changed.with(note);
       Stored stored = current.stored();
       WriteResult result =
-          client.write(Transaction.of(Transaction.write(DocumentKey.CONFIG, stored, noted)));
+          client.writeChange(
+              Transaction.of(Transaction.write(DocumentKey.CONFIG, stored, noted)),
+              client.documents());
       if (result == WriteResult.WRITTEN) {
         return;
       }

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -142,7 +143,14 @@ final class ConstraintAdd {
               phrase.settings().flag("symmetrical", kind != OrderKind.SERIALIZE));
       String id =
           "order-%s-%s-%s%s".formatted(first, then, AttributeValue.wordOf(kind), actions(order));
-      put(spec, then, first, phrase.setting("id", id), order);
+      put(
+          spec,
+          then,
+          first,
+          phrase.setting("id", id),
+          name ->
+              new ActionOrder(
+                  List.of(name), order.first(), order.then(), kind, order.symmetrical()));
       spec.commandLine().getOut().println(ConstraintEntry.describe(then, order));
       return ExitStatus.DONE;
     }
@@ -200,7 +208,16 @@ final class ConstraintAdd {
           phrase.setting(
               "id", "colocation-%s-%s-%s".formatted(of, with, Score.format(basic.score())));
       DetailedColocation colocation = DetailedColocation.of(basic, phrase.settings());
-      put(spec, of, with, id, colocation);
+      put(
+          spec,
+          of,
+          with,
+          id,
+          name ->
+              new DetailedColocation(
+                  new ColocationConstraint(name, basic.score(), basic.role(), basic.withRole()),
+                  colocation.attribute(),
+                  colocation.influence()));
       spec.commandLine()
           .getOut()
           .println(ConstraintEntry.describe(of, basic) + colocation.details());
@@ -215,19 +232,25 @@ final class ConstraintAdd {
         : "-" + AttributeValue.wordOf(order.first()) + "-" + AttributeValue.wordOf(order.then());
   }
 
-  /** Stores a constraint of one resource on another. */
+  /**
+   * Stores a constraint of one resource on another.
+   *
+   * @param make makes the constraint from the other resource's real name, because the user may have
+   *     named a clone as pcs does
+   */
   private static void put(
-      CommandSpec spec, String of, String on, String id, ExtendedConstraint added) {
+      CommandSpec spec,
+      String of,
+      String on,
+      String id,
+      Function<String, ExtendedConstraint> make) {
     CommandInput.checked(() -> Names.requireValid("constraint", id));
     RootCommand pk = (RootCommand) spec.root().userObject();
     try (ClusterClient client = pk.connect()) {
       ClusterView view = client.view();
       ResourceTarget target = ResourceTarget.of(view, of);
       ResourceTarget whole = target.whole(view);
-      // Use the real name, because the user may have named a clone as pcs does.
-      String value =
-          AddedConstraint.stored(added)
-              .replaceFirst(" \\S+", " " + ResourceTarget.of(view, on).name());
+      ExtendedConstraint added = make.apply(ResourceTarget.of(view, on).name());
       if (whole.ids().stream().anyMatch(ResourceTarget.of(view, on).ids()::contains)) {
         throw new HaException(
             of.equals(on)
@@ -238,7 +261,7 @@ final class ConstraintAdd {
       ConstraintEntry.requireNew(view, id, null);
       String holder = target.holder(view);
       SortedMap<String, String> override = new TreeMap<>();
-      override.put(AddedConstraint.PREFIX + id, value);
+      override.put(AddedConstraint.PREFIX + id, AddedConstraint.stored(added));
       ResourceEdit.requirePossible(target.first(), override);
       // No node is awaited: only the DC heeds a new order or colocation, in its next decision.
       ConfigEdit.write(

@@ -1,7 +1,5 @@
 package io.pacekeeper.cli.config;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.ColocationConstraint;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.LocationConstraint;
@@ -25,6 +23,8 @@ import io.pacekeeper.core.constraint.RuleText;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.store.json.JsonArray;
+import io.pacekeeper.store.json.JsonObject;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,7 @@ record ConstraintEntry(
     @Nullable String application,
     @Nullable Instant until,
     String text,
-    ObjectNode json) {
+    JsonObject json) {
   enum Kind {
     LOCATION("Location"),
     COLOCATION("Colocation"),
@@ -127,11 +127,11 @@ record ConstraintEntry(
         null,
         "resource '%s' %s (ignored, because this version does not know it)"
             .formatted(resource, value),
-        JsonNodeFactory.instance.objectNode());
+        new JsonObject());
   }
 
   private static ConstraintEntry extended(String of, String id, ExtendedConstraint constraint) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    JsonObject json = new JsonObject();
     Kind kind;
     String text;
     if (constraint instanceof ActionOrder one) {
@@ -147,13 +147,13 @@ record ConstraintEntry(
     } else if (constraint instanceof DetailedColocation one) {
       kind = Kind.COLOCATION;
       text = describe(of, one.basic()) + one.details();
-      json.setAll(colocation(of, one.basic(), id, ADMINISTRATOR, null).json());
+      json.putAll(colocation(of, one.basic(), id, ADMINISTRATOR, null).json());
       json.put("nodeAttribute", one.attribute()).put("influence", one.influence());
     } else {
       RuleLocation one = (RuleLocation) constraint;
       kind = Kind.LOCATION;
       text = describe(of, one);
-      json.putNull("node").put("rule", RuleText.format(one.rule()));
+      json.put("node", null).put("rule", RuleText.format(one.rule()));
       json.put("score", one.scoreAttribute() == null ? Score.format(one.score()) : null);
       json.put("role", AttributeValue.wordOf(one.role()))
           .put("scoreAttribute", one.scoreAttribute());
@@ -165,9 +165,10 @@ record ConstraintEntry(
 
   /** Returns the other resources and groups that it names. */
   List<String> others() {
-    List<String> names =
-        new ArrayList<>(List.of(json.path("with").asText(), json.path("first").asText()));
-    json.path("anyOf").forEach(name -> names.add(name.asText()));
+    List<String> names = new ArrayList<>(List.of(json.text("with"), json.text("first")));
+    if (json.get("anyOf") instanceof JsonArray anyOf) {
+      anyOf.forEach(name -> names.add(String.valueOf(name)));
+    }
     return names;
   }
 
@@ -196,7 +197,7 @@ record ConstraintEntry(
       String source,
       @Nullable String application) {
     String policy = AttributeValue.wordOf(one.lossPolicy());
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    JsonObject json = new JsonObject();
     json.put("ticket", one.ticket())
         .put("lossPolicy", policy)
         .put("role", AttributeValue.wordOf(one.role()));
@@ -217,7 +218,7 @@ record ConstraintEntry(
       String source,
       @Nullable String application,
       @Nullable Instant until) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    JsonObject json = new JsonObject();
     json.put("node", one.node());
     json.put("rule", one.rule() == null ? null : one.rule().toString());
     json.put("score", Score.format(one.score())).put("role", AttributeValue.wordOf(one.role()));
@@ -231,7 +232,7 @@ record ConstraintEntry(
       @Nullable String id,
       String source,
       @Nullable String application) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    JsonObject json = new JsonObject();
     json.put("with", one.with()).put("score", Score.format(one.score()));
     json.put("role", AttributeValue.wordOf(one.role()));
     json.put("withRole", AttributeValue.wordOf(one.withRole()));
@@ -255,7 +256,7 @@ record ConstraintEntry(
       @Nullable String id,
       String source,
       @Nullable String application) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    JsonObject json = new JsonObject();
     json.put("first", one.first()).put("firstRole", AttributeValue.wordOf(one.firstRole()));
     json.put("orderKind", AttributeValue.wordOf(one.kind()));
     json.put("symmetrical", one.symmetrical());
@@ -312,10 +313,10 @@ record ConstraintEntry(
     return "%s (%s%s)".formatted(text, origin, ends);
   }
 
-  ObjectNode toJson() {
-    ObjectNode all = JsonNodeFactory.instance.objectNode();
+  JsonObject toJson() {
+    JsonObject all = new JsonObject();
     all.put("kind", AttributeValue.wordOf(kind)).put("id", id).put("resource", resource);
-    all.setAll(json);
+    all.putAll(json);
     all.put("until", until == null ? null : until.toString());
     return all.put("source", source).put("application", application);
   }

@@ -1,14 +1,13 @@
 package io.pacekeeper.cli.config;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.cli.config.ConstraintEntry.Kind;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ResourceTarget;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.json.JsonArray;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.StatusJson;
 import java.io.PrintWriter;
 import java.util.HashSet;
@@ -57,8 +56,8 @@ final class ConstraintList implements Callable<Integer> {
       List<ConstraintEntry> all = selected(view);
       PrintWriter out = spec.commandLine().getOut();
       if (json) {
-        ObjectNode root = JsonNodeFactory.instance.objectNode().put("schema", SCHEMA);
-        ArrayNode array = root.putArray("constraints");
+        JsonObject root = new JsonObject().put("schema", SCHEMA);
+        JsonArray array = root.putArray("constraints");
         all.forEach(one -> array.add(one.toJson()));
         out.println(StatusJson.pretty(root));
       } else {

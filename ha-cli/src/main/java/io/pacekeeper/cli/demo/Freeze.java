@@ -1,10 +1,13 @@
 package io.pacekeeper.cli.demo;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps processes frozen until it is closed, or until this JVM ends in any way. */
@@ -28,15 +31,23 @@ final class Freeze implements AutoCloseable {
       Freeze freeze =
           new Freeze(
               new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start());
-      if (CompletableFuture.supplyAsync(freeze::isConfirmed)
-          .completeOnTimeout(false, 10, TimeUnit.SECONDS)
-          .join()) {
+      if (freeze.awaitConfirmation()) {
         return freeze;
       }
       freeze.close();
       return null;
     } catch (IOException noShell) {
       return null;
+    }
+  }
+
+  private boolean awaitConfirmation() {
+    FutureTask<Boolean> confirmed = new FutureTask<>(this::isConfirmed);
+    Thread.ofPlatform().name("freeze").daemon().start(confirmed);
+    try {
+      return Uninterruptibles.getUninterruptibly(confirmed, 10, TimeUnit.SECONDS);
+    } catch (ExecutionException | TimeoutException e) {
+      return false;
     }
   }
 

@@ -52,9 +52,9 @@ public final class TokenCommand extends CommandGroup {
     @Option(
         names = "--confirm-stopped",
         description =
-            "Ends the wait after the store went back under running nodes, and the warning after"
-                + " it was wiped. Use it only if every node has joined again or is dead, or a"
-                + " resource may run twice.")
+            "Ends the wait after the store went back, and the warning after it was wiped. Use it"
+                + " only if every node has joined again or is dead, or a resource may run twice."
+                + " After a restore, first run the command without it.")
     private boolean stopped;
 
     @Override
@@ -62,6 +62,9 @@ public final class TokenCommand extends CommandGroup {
       String token = above;
       OrderNumber largest = token == null ? null : parse(token);
       try (ClusterClient client = parent.pk.connect()) {
+        if (stopped) {
+          client.markLoss(); // Or the first node would begin the wait that this command ends.
+        }
         return new VerbRunner(spec)
             .run(client, new RaiseTokens(client.cluster(), largest, stopped));
       }

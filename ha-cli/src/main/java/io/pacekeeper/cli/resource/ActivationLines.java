@@ -2,6 +2,7 @@ package io.pacekeeper.cli.resource;
 
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Activity;
+import io.pacekeeper.core.document.MoveEntry;
 import io.pacekeeper.core.document.OrderNumber;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -29,9 +30,8 @@ final class ActivationLines {
   private static String line(Activity activity) {
     Instant since = activity.since();
     String reason = activity.reason();
-    // If the resource has moved here, omit the DC's reason. The summary above these lines already
-    // describes the move, and says more precisely who requested it.
-    boolean told = reason != null && reason.matches("(?s)\\S+ moves from .*");
+    // The summary above these lines already gives the reason of a move.
+    boolean told = reason != null && MoveEntry.parse(reason) != null;
     return "Active on %s since %s%s"
         .formatted(
             activity.node(),

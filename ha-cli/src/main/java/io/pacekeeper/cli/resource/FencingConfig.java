@@ -1,13 +1,12 @@
 package io.pacekeeper.cli.resource;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.fencing.FencingDeviceDefinition;
 import io.pacekeeper.api.fencing.FencingTopology;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.core.cib.AttributeValue;
 import io.pacekeeper.core.document.ConfigDocument;
+import io.pacekeeper.store.json.JsonArray;
+import io.pacekeeper.store.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -90,10 +89,10 @@ record FencingConfig(String kind, String id, String application, Map<String, Set
         (name, setting) -> out.println("  " + DisplayText.setting(name, setting.describe())));
   }
 
-  ObjectNode toJson() {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+  JsonObject toJson() {
+    JsonObject json = new JsonObject();
     json.put("kind", kind).put("id", id).put("application", application);
-    ArrayNode all = json.putArray("settings");
+    JsonArray all = json.putArray("settings");
     settings.forEach((name, setting) -> {
       boolean inherited = setting.property() != null;
       all.addObject()

@@ -1,11 +1,11 @@
 package io.pacekeeper.cli.resource;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.jobs.engine.CronSchedule;
 import io.pacekeeper.jobs.engine.JobHistory;
 import io.pacekeeper.jobs.engine.JobOverview;
 import io.pacekeeper.jobs.engine.RunText;
@@ -15,6 +15,7 @@ import io.pacekeeper.jobs.status.JobLedger.OpenTimes;
 import io.pacekeeper.jobs.status.JobLedger.Reason;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.StatusJson;
 import java.io.PrintWriter;
 import java.time.Duration;
@@ -33,12 +34,27 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
   @Option(names = "--json", description = "Prints JSON.")
   private boolean json;
 
+  /**
+   * The JSON of the command, on which scripts rely.
+   *
+   * @param runs newest first. Each has {@code dueTime}, {@code attempt}, {@code node}, {@code
+   *     began}, {@code ended}, {@code durationMillis} (null during a run and after a crash), {@code
+   *     result}, {@code cause}, {@code requested}, and {@code causes} down to the innermost
+   * @param lastFailure a run
+   * @param openCount the number of open due times, including unlisted ones
+   * @param open oldest first. Each has {@code first}, {@code last}, {@code count}, {@code reason}
+   *     (failed, interrupted, withheld or missed), {@code attempts}, {@code requested} and {@code
+   *     schedule}
+   * @param unlisted {@code first}, {@code last} and {@code count} of older open due times that did
+   *     not fit into the history. The skipped and dropped due times have the same fields
+   * @param turnedOff each with {@code from} and {@code until}
+   */
   record Shown(
       int schema,
       String cluster,
       String id,
-      List<Run> runs,
-      @Nullable Run lastFailure,
+      List<JsonObject> runs,
+      @Nullable JsonObject lastFailure,
       long openCount,
       List<OpenTimes> open,
       JobLedger.@Nullable Unlisted unlisted,
@@ -51,8 +67,8 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
           1,
           cluster,
           id,
-          ledger.runs().stream().map(Run::of).toList(),
-          failure == null ? null : Run.of(failure),
+          ledger.runs().stream().map(Shown::run).toList(),
+          failure == null ? null : run(failure),
           ledger.openCount(),
           ledger.open(),
           ledger.unlisted(),
@@ -60,11 +76,10 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
           ledger.skipped(),
           ledger.dropped());
     }
-  }
 
-  record Run(@JsonUnwrapped Entry entry, @Nullable Long durationMillis) {
-    static Run of(Entry entry) {
-      return new Run(entry, entry.duration().map(Duration::toMillis).orElse(null));
+    private static JsonObject run(Entry entry) {
+      return StatusJson.fields(entry)
+          .put("durationMillis", entry.duration().map(Duration::toMillis).orElse(null));
     }
   }
 
@@ -91,11 +106,15 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
       if (json) {
         out.println(StatusJson.pretty(Shown.of(client.cluster(), job, history.ledger())));
       } else {
-        out.println(JobList.heading(history.job()));
-        out.println("  schedule: " + status.schedule());
-        out.println("  next run: " + JobList.nextRun(history.job(), status));
+        boolean paused = JobList.isPaused(history.job(), view.status());
+        out.println(JobList.heading(history.job(), paused));
+        out.println("  schedule: " + CronSchedule.shown(status.schedule()));
+        out.println("  next run: " + JobList.nextRun(history.job(), status, paused));
         showRuns(history.ledger(), out);
         showOpen(history.ledger(), status, out);
+        if (paused && history.ledger().openCount() > 0) {
+          out.println("  A paused job runs and drops nothing, so first run pk job resume " + job);
+        }
         showSpans("Skipped:", history.ledger().skipped(), out);
         showSpans("Dropped by a cleanup or a later success:", history.ledger().dropped(), out);
         showTurnedOff(history.ledger(), out);
@@ -152,7 +171,7 @@ final class JobHistoryCommand extends JobCommand.OfOneJob {
                   reason(times),
                   times.count() == 1 || times.schedule().equals(status.schedule())
                       ? ""
-                      : "; the schedule was " + times.schedule(),
+                      : "; the schedule was " + CronSchedule.shown(times.schedule()),
                   times.requested() ? "; requested, yet to begin" : ""));
     }
     if (ledger.open().stream().anyMatch(times -> times.reason() == Reason.WITHHELD)) {

@@ -2,12 +2,14 @@ package io.pacekeeper.cli.resource;
 
 import com.google.common.base.Suppliers;
 import io.pacekeeper.api.ClusterStatus;
+import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.api.internal.UserText;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.core.admin.ClusterLookup;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.jobs.engine.CronSchedule;
 import io.pacekeeper.jobs.engine.JobHistory;
 import io.pacekeeper.jobs.engine.JobOverview;
 import io.pacekeeper.jobs.engine.RunText;
@@ -61,7 +63,7 @@ final class JobList implements Callable<Integer> {
                 ? "No job has started yet."
                 : "The cluster has no jobs, or all are turned off.");
       } else {
-        jobs.forEach(job -> show(job, out));
+        jobs.forEach(job -> show(job, view.status(), out));
       }
       if (!json && !view.status().droppedClaims().isEmpty()) {
         showDropped(view.status(), saved.get(), out);
@@ -87,37 +89,47 @@ final class JobList implements Callable<Integer> {
     }
   }
 
-  static String heading(JobOverview job) {
+  static String heading(JobOverview job, boolean paused) {
     return job.id()
         + ": "
         + DisplayText.word(job.state())
-        + (job.node() == null ? "" : " on " + job.node());
+        + (job.node() == null ? "" : " on " + job.node())
+        + (job.state() != JobOverview.State.PAUSED && paused ? ", and paused" : "");
   }
 
-  static String nextRun(JobOverview job, JobStatus status) {
-    if (JobOverview.awaitsRequest(status)) {
+  /** The state of a job that is paused during a run says "running" until that run ends. */
+  static boolean isPaused(JobOverview job, ClusterStatus cluster) {
+    return cluster.resources().stream()
+        .anyMatch(one -> one.id().equals(job.id()) && one.targetRole() == TargetRole.STOPPED);
+  }
+
+  static String nextRun(JobOverview job, JobStatus status, boolean paused) {
+    if (job.state() == JobOverview.State.STOPPED) {
+      return "none while it is stopped";
+    } else if (JobOverview.awaitsRequest(status)) {
       return "on request";
     }
     return DueTimeText.of(status.nextRun())
         + (status.retryAt() == null ? "" : ", a retry")
         + (isAheadOfClock(job, status) ? ", because a clock is or was wrong" : "")
-        + (job.state() == JobOverview.State.PAUSED ? ", if it is resumed by then" : "");
+        + (paused ? ", if it is resumed by then" : "");
   }
 
   private static boolean isAheadOfClock(JobOverview job, JobStatus status) {
     return job.state() == JobOverview.State.OVERDUE && status.nextRun().isAfter(Instant.now());
   }
 
-  private static void show(JobHistory history, PrintWriter out) {
+  private static void show(JobHistory history, ClusterStatus cluster, PrintWriter out) {
     JobOverview job = history.job();
-    out.println(heading(job));
+    boolean paused = isPaused(job, cluster);
+    out.println(heading(job, paused));
     JobStatus status = job.status();
     if (status == null) {
       out.println("  " + UserText.line(String.valueOf(job.problem())));
       return;
     }
     Entry last = history.ledger().runs().stream().findFirst().orElse(null);
-    out.println("  schedule: " + status.schedule());
+    out.println("  schedule: " + CronSchedule.shown(status.schedule()));
     out.println("  last run: " + (last == null ? "none" : text(last)));
     if (last != null) {
       out.println("  its due time: " + DueTimeText.of(last.dueTime()));
@@ -126,7 +138,7 @@ final class JobList implements Callable<Integer> {
     if (failure != null && !failure.equals(last)) {
       out.println("  last failure: " + text(failure));
     }
-    out.println("  next run: " + nextRun(job, status));
+    out.println("  next run: " + nextRun(job, status, paused));
     JobStatus.Count inARow = status.setbacks().inARow();
     if (!inARow.equals(JobStatus.Count.ZERO)) {
       out.println("  in a row: %s failed, %s crashed".formatted(inARow.thrown(), inARow.crashed()));

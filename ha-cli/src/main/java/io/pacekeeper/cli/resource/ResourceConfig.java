@@ -1,8 +1,5 @@
 package io.pacekeeper.cli.resource;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.ResourceDefinition;
@@ -18,6 +15,8 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
+import io.pacekeeper.store.json.JsonArray;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.StatusJson;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -179,27 +178,27 @@ final class ResourceConfig implements Callable<Integer> {
         .orElse("");
   }
 
-  private static ObjectNode json(
+  private static JsonObject json(
       ConfigDocument config,
       GroupSettings groups,
       List<ResourceTarget> targets,
       List<FencingConfig> devices) {
-    ObjectNode root = JsonNodeFactory.instance.objectNode().put("schema", SCHEMA);
-    ArrayNode all = root.putArray("resources");
+    JsonObject root = new JsonObject().put("schema", SCHEMA);
+    JsonArray all = root.putArray("resources");
     for (ResourceTarget target : targets) {
       for (ResourceDefinition definition : target.members()) {
         GroupMembership group = definition.group();
-        ObjectNode one = all.addObject().put("id", definition.id());
+        JsonObject one = all.addObject().put("id", definition.id());
         one.put("application", application(config, definition.id()));
         one.put("group", group == null ? null : group.name());
         one.put("cloned", definition.cloning() != null);
         AgentDefinition agent = definition.agent();
         if (agent != null) {
-          ObjectNode parameters = one.put("agent", agent.name()).putObject("parameters");
+          JsonObject parameters = one.put("agent", agent.name()).putObject("parameters");
           agent.masked().parameters().forEach(parameters::put);
         }
         DeclaredSettings settings = settings(config, groups, definition);
-        ArrayNode attributes = one.putArray("attributes");
+        JsonArray attributes = one.putArray("attributes");
         for (Setting each : settings.attributes()) {
           attributes
               .addObject()
@@ -207,16 +206,16 @@ final class ResourceConfig implements Callable<Integer> {
               .put("value", each.value())
               .put("source", each.source());
         }
-        ArrayNode operations = one.putArray("operations");
+        JsonArray operations = one.putArray("operations");
         for (Operation each : settings.operations()) {
-          ObjectNode operation = operations.addObject().put("name", each.name());
+          JsonObject operation = operations.addObject().put("name", each.name());
           each.limits().forEach(operation::put);
-          ArrayNode overridden = operation.putArray("fromAdministrator");
+          JsonArray overridden = operation.putArray("fromAdministrator");
           each.overridden().forEach(overridden::add);
         }
       }
     }
-    ArrayNode fencing = root.putArray("fencing");
+    JsonArray fencing = root.putArray("fencing");
     devices.forEach(device -> fencing.add(device.toJson()));
     return root;
   }

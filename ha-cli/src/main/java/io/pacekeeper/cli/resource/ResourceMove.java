@@ -27,8 +27,8 @@ final class ResourceMove {
       name = "move",
       sortOptions = false,
       description = {
-        "Moves a resource to a node, and waits until it is active there. Leaves no constraint"
-            + " behind.",
+        "Moves a resource to a node, and waits until it and all that must run beside it are active"
+            + " there. Leaves no constraint behind.",
         "Refused if it would not stay there without one. An interrupted move is withdrawn."
       })
   static final class Move implements Callable<Integer> {

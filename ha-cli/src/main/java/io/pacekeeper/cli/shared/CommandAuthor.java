@@ -2,6 +2,7 @@ package io.pacekeeper.cli.shared;
 
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.runtime.file.LocalHost;
+import io.pacekeeper.runtime.file.LocalUser;
 import java.time.Instant;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -11,7 +12,7 @@ public final class CommandAuthor {
 
   /** Returns the name of the user. */
   public static String name() {
-    return System.getProperty("user.name");
+    return LocalUser.name();
   }
 
   /**

@@ -5,7 +5,7 @@ public final class ExitStatus {
   /** The command succeeded. */
   public static final int DONE = 0;
 
-  /** The command was understood and could not be carried out. */
+  /** The command was understood and is not known to have been carried out. */
   public static final int FAILED = 1;
 
   /** The command line was not understood. */

@@ -1,17 +1,15 @@
 package io.pacekeeper.cli.shared;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.Explanation.NodeCase;
 import io.pacekeeper.core.admin.ClusterLookup;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.StatusJson;
 import org.jspecify.annotations.Nullable;
 
 /** Restricts an explanation to one node, and formats it as JSON. */
 public final class ExplanationOutput {
   private static final int SCHEMA = 1;
-
-  record Output(int schema, @JsonUnwrapped Explanation explanation) {}
 
   private ExplanationOutput() {}
 
@@ -30,6 +28,7 @@ public final class ExplanationOutput {
 
   /** Returns an explanation as JSON, for programs, with the names that it has in the API. */
   public static String json(Explanation explanation) {
-    return StatusJson.pretty(new Output(SCHEMA, explanation));
+    return StatusJson.pretty(
+        new JsonObject().put("schema", SCHEMA).putAll(StatusJson.fields(explanation)));
   }
 }

@@ -1,10 +1,10 @@
 package io.pacekeeper.cli.shared;
 
-import static io.pacekeeper.api.AgentDefinition.FROM_FILE;
 import static java.util.stream.Collectors.joining;
 
 import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.internal.AgentSecrets;
 import io.pacekeeper.core.document.AccessDocument.Role;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.ConfigDocument.Application;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>So {@code pk} keeps such passwords out of clusters that have users with the role observer or
  * operator. It refuses to add a parameter such as {@code password=hunter2} if there is such a user,
- * and refuses to grant these roles if there is such a parameter. A starting node or a restore can
+ * and refuses to grant these roles if there is such a parameter. An older node or a restore can
  * still add such passwords, which {@code pk verify} then reports.
  */
 public final class PlainPasswords {
@@ -77,14 +77,9 @@ public final class PlainPasswords {
     if (agent == null) {
       return;
     }
-    Map<String, String> shown = agent.masked().parameters();
-    agent
-        .parameters()
-        .forEach((name, value) -> {
-          if (!value.isEmpty() && !name.endsWith(FROM_FILE) && !value.equals(shown.get(name))) {
-            passwords.add(new Password(owner, name, value));
-          }
-        });
+    for (String name : AgentSecrets.in(agent)) {
+      passwords.add(new Password(owner, name, agent.parameters().getOrDefault(name, "")));
+    }
   }
 
   public boolean isEmpty() {

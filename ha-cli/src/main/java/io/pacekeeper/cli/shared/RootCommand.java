@@ -186,6 +186,11 @@ public abstract class RootCommand extends CommandGroup {
     return new CredentialSource(environment, prompt);
   }
 
+  /** Returns a variable of the environment, which is empty if it is not set. */
+  public String variable(String name) {
+    return environment.getOrDefault(name, "").strip();
+  }
+
   private @Nullable String setting(@Nullable String option, String variable) {
     return option != null ? option : environment.get(variable);
   }

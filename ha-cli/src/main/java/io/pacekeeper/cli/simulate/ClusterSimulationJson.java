@@ -1,7 +1,5 @@
 package io.pacekeeper.cli.simulate;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
@@ -9,6 +7,8 @@ import io.pacekeeper.core.scheduler.Transition.Action;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import io.pacekeeper.core.whatif.ClusterSimulation;
 import io.pacekeeper.core.whatif.Outlook;
+import io.pacekeeper.store.json.JsonArray;
+import io.pacekeeper.store.json.JsonObject;
 import java.util.List;
 
 /** The simulation of one's own cluster in the same JSON as that of a cluster of Pacemaker's. */
@@ -16,20 +16,20 @@ final class ClusterSimulationJson {
   private ClusterSimulationJson() {}
 
   static String of(ClusterSimulation simulation, List<String> differences) {
-    ObjectNode json = SimulationJson.begin(simulation.complete(), simulation.transition());
-    ArrayNode nodes = json.putArray("nodes");
+    JsonObject json = SimulationJson.begin(simulation.complete(), simulation.transition());
+    JsonArray nodes = json.putArray("nodes");
     simulation.cib().nodes().values().forEach(node -> add(nodes.addObject(), node));
-    ArrayNode resources = json.putArray("resources");
+    JsonArray resources = json.putArray("resources");
     simulation.outlook().forEach(outlook -> add(resources.addObject(), outlook));
-    ArrayNode actions = json.putArray("actions");
+    JsonArray actions = json.putArray("actions");
     List<Action> all = simulation.inspection().transition().actions();
     all.forEach(action -> add(actions.addObject(), action));
-    ArrayNode otherwise = json.putArray("differences");
+    JsonArray otherwise = json.putArray("differences");
     differences.forEach(otherwise::add);
     return SimulationJson.text(json);
   }
 
-  private static void add(ObjectNode json, NodeState node) {
+  private static void add(JsonObject json, NodeState node) {
     json.put("name", node.name());
     json.put("online", node.membership() == Membership.ONLINE);
     json.put("unclean", node.membership() == Membership.UNCLEAN);
@@ -39,17 +39,17 @@ final class ClusterSimulationJson {
     json.put("shutdown", node.leaving());
   }
 
-  private static void add(ObjectNode json, Outlook outlook) {
+  private static void add(JsonObject json, Outlook outlook) {
     json.put("id", outlook.id());
     json.put("managed", outlook.managed());
     json.put("role", outlook.role());
-    ArrayNode nodes = json.putArray("nodes");
+    JsonArray nodes = json.putArray("nodes");
     outlook.nodes().forEach(nodes::add);
     json.put("nextRole", outlook.nextRole());
     json.put("nextNode", outlook.nextNode());
   }
 
-  private static void add(ObjectNode json, Action action) {
+  private static void add(JsonObject json, Action action) {
     ResourceAction of = action instanceof ResourceAction it ? it : null;
     String task = of == null ? "fence" : DisplayText.word(of.operation());
     json.put("id", action.id());
@@ -60,7 +60,7 @@ final class ClusterSimulationJson {
     json.put("interval", 0);
     json.put("pseudo", false);
     json.put("reason", action.reason());
-    ArrayNode after = json.putArray("after");
+    JsonArray after = json.putArray("after");
     action.after().forEach(after::add);
   }
 }

@@ -1,8 +1,5 @@
 package io.pacekeeper.cli.simulate;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.core.policy.graph.GraphAction;
 import io.pacekeeper.core.policy.simulate.Simulation;
 import io.pacekeeper.core.policy.working.Action;
@@ -10,13 +7,24 @@ import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingPrimitive;
 import io.pacekeeper.core.policy.working.WorkingResource;
 import io.pacekeeper.core.policy.working.WorkingSet;
+import io.pacekeeper.store.json.JsonArray;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.StatusJson;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A simulation as JSON, for programs. The number {@code schema} grows when something that was there
- * changes its name or its meaning. Described field by field in {@code docs/json.md}.
+ * changes its name or its meaning.
+ *
+ * <ul>
+ *   <li>{@code complete} says whether the cluster settles within ten transitions, or for a
+ *       Pacemaker CIB, whether every action can run.
+ *   <li>The instances of an anonymous clone share their {@code id}.
+ *   <li>An action's {@code interval} is in ms, or 0 for once. A {@code pseudo} action only orders
+ *       others, and {@code after} has the ids of earlier actions.
+ *   <li>{@code differences} says how a replay differs from the recorded decision.
+ * </ul>
  */
 final class SimulationJson {
   private static final int SCHEMA = 1;
@@ -25,27 +33,27 @@ final class SimulationJson {
 
   static String of(Simulation simulation) {
     WorkingSet working = simulation.decision().working();
-    ObjectNode json = begin(simulation.complete(), simulation.decision().transition());
-    ArrayNode nodes = json.putArray("nodes");
+    JsonObject json = begin(simulation.complete(), simulation.decision().transition());
+    JsonArray nodes = json.putArray("nodes");
     working.nodes().forEach(node -> add(nodes.addObject(), node));
-    ArrayNode resources = json.putArray("resources");
+    JsonArray resources = json.putArray("resources");
     working.resources().forEach(resource -> add(resources, resource));
-    ArrayNode actions = json.putArray("actions");
+    JsonArray actions = json.putArray("actions");
     simulation.decision().graph().actions().forEach(each -> add(actions.addObject(), each));
     return text(json);
   }
 
   /** Returns what is said in the same way of every simulation. */
-  static ObjectNode begin(boolean complete, List<String> lines) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+  static JsonObject begin(boolean complete, List<String> lines) {
+    JsonObject json = new JsonObject();
     json.put("schema", SCHEMA);
     json.put("complete", complete);
-    ArrayNode transition = json.putArray("transition");
+    JsonArray transition = json.putArray("transition");
     lines.forEach(line -> transition.add(folded(line)));
     return json;
   }
 
-  static String text(ObjectNode json) {
+  static String text(JsonObject json) {
     return StatusJson.pretty(json);
   }
 
@@ -54,7 +62,7 @@ final class SimulationJson {
     return line.replaceAll("\\s+", " ");
   }
 
-  private static void add(ObjectNode json, WorkingNode node) {
+  private static void add(JsonObject json, WorkingNode node) {
     json.put("name", node.name());
     json.put("online", node.online());
     json.put("unclean", node.unclean());
@@ -65,22 +73,22 @@ final class SimulationJson {
   }
 
   /** Groups and clones are what is in them. */
-  private static void add(ArrayNode array, WorkingResource resource) {
+  private static void add(JsonArray array, WorkingResource resource) {
     resource.children().forEach(child -> add(array, child));
     if (!(resource instanceof WorkingPrimitive)) {
       return;
     }
-    ObjectNode json = array.addObject();
+    JsonObject json = array.addObject();
     json.put("id", resource.id());
     json.put("managed", resource.managed());
     json.put("role", resource.role().text());
-    ArrayNode nodes = json.putArray("nodes");
+    JsonArray nodes = json.putArray("nodes");
     resource.runningOn().forEach(node -> nodes.add(node.name()));
     json.put("nextRole", resource.nextRole().text());
     json.put("nextNode", name(resource.assigned()));
   }
 
-  private static void add(ObjectNode json, GraphAction graphAction) {
+  private static void add(JsonObject json, GraphAction graphAction) {
     Action action = graphAction.action();
     json.put("id", action.id());
     json.put("key", action.key());
@@ -90,7 +98,7 @@ final class SimulationJson {
     json.put("interval", action.interval());
     json.put("pseudo", action.pseudo());
     json.put("reason", action.reason());
-    ArrayNode after = json.putArray("after");
+    JsonArray after = json.putArray("after");
     List<Action> triggers = graphAction.triggers();
     triggers.forEach(trigger -> after.add(trigger.id()));
   }

@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Shows the events of the cluster, oldest first: elections, nodes joining and leaving,"
           + " transitions, moves, failures, fencing, and changes with their author.",
-      "The property history-limit sets how many events are kept."
+      "The property history-limit sets how many events are kept. Apart from those, the last 500 changes and 100 requests for runs are kept."
     })
 public final class HistoryCommand implements Callable<Integer> {
   private static final DateTimeFormatter TIME =
@@ -76,7 +76,7 @@ public final class HistoryCommand implements Callable<Integer> {
     try (ClusterClient client = pk.connect()) {
       List<Stored> documents = client.documents();
       ClusterView view = ClusterView.of(documents, Instant.now());
-      ClusterHistory history = ClusterHistory.of(documents);
+      ClusterHistory history = view.history();
       List<Event> omitting = new ArrayList<>();
       if (resource != null) {
         omitting.addAll(ClusterHistory.omitting(documents, InstanceName.resource(resource)));

@@ -1,8 +1,8 @@
 package io.pacekeeper.cli.status;
 
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.core.status.ClusterHistory;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.StatusJson;
 import java.time.Instant;
 import java.util.List;
@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class JsonOutput {
   private static final int SCHEMA = 2;
-
-  record Status(int schema, String cluster, @JsonUnwrapped ClusterStatus status) {}
 
   record History(int schema, String cluster, List<ClusterHistory.Event> events) {}
 
@@ -38,7 +36,11 @@ final class JsonOutput {
 
   /** Returns the status of a cluster, on one line or on as many as are readable. */
   static String status(String cluster, ClusterStatus status, boolean readable) {
-    Status output = new Status(SCHEMA, cluster, status);
+    JsonObject output =
+        new JsonObject()
+            .put("schema", SCHEMA)
+            .put("cluster", cluster)
+            .putAll(StatusJson.fields(status));
     return readable ? StatusJson.pretty(output) : StatusJson.line(output);
   }
 

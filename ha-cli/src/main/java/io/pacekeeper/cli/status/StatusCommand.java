@@ -3,6 +3,7 @@ package io.pacekeeper.cli.status;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Health;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.api.internal.StoreUnreachableException;
 import io.pacekeeper.cli.shared.EscapingWriter;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.shared.NodesByState;
@@ -13,7 +14,6 @@ import io.pacekeeper.store.ClusterFollower;
 import java.io.PrintWriter;
 import java.time.ZoneId;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,9 +48,6 @@ public final class StatusCommand implements Callable<Integer> {
    */
   private static final String TERMINAL = "pk.terminal";
 
-  private static final Pattern OUTAGE =
-      Pattern.compile("cannot be reached|does not answer|was lost");
-
   @Spec private CommandSpec spec;
   @ParentCommand private RootCommand pk;
 
@@ -80,7 +77,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private static String withConsequence(HaException e) {
     String problem = String.valueOf(e.getMessage());
-    return OUTAGE.matcher(problem).find()
+    return e instanceof StoreUnreachableException
         ? problem
             + "; if the nodes are cut off, too, they stop their services before their leases end, unless they have peers"
         : problem;

@@ -104,7 +104,7 @@ final class ClusterChecks {
     List<Finding> findings = new ArrayList<>(credentials);
     findings.addAll(absentNodes());
     members.forEach(member -> findings.addAll(CoverageChecks.of(view, member)));
-    findings.addAll(PeerChecks.of(members));
+    findings.addAll(PeerChecks.of(members, view.cib().resources().values()));
     if (fencing == null) {
       // The view then has no resources, which must not pass for resources without a fault.
       for (String check : List.of("stop-timeouts", "monitors", "fencing-devices", "suspension")) {
@@ -264,15 +264,14 @@ final class ClusterChecks {
   private static Finding monitor(ResourceDefinition resource) {
     if (resource.monitors().isEmpty() && resource.handling().job()) {
       return ok("monitors", "not needed for a job, which has alerts of its own");
-    } else if (resource.monitors().stream().noneMatch(monitor -> monitor.isFor(false))) {
+    } else if (resource.monitorsFor(false).isEmpty()) {
       return problem(
           "monitors",
           "no monitor notices if it hangs or breaks",
           resource.agent() == null
               ? "add a @Monitor method, give whileOpen or whileRunning a check, or implement ResourceAgent.monitor and call monitor(...) on its builder; for a Guava service, monitor(...) notices no hang, so also let the service call activation.failed"
               : "add op monitor");
-    } else if (resource.isPromotable()
-        && resource.monitors().stream().noneMatch(monitor -> monitor.isFor(true))) {
+    } else if (resource.isPromotable() && resource.monitorsFor(true).isEmpty()) {
       return problem(
           "monitors",
           "no monitor checks the promoted instance",

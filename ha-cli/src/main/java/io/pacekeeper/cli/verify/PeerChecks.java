@@ -4,19 +4,31 @@ import static io.pacekeeper.cli.verify.Finding.ok;
 import static io.pacekeeper.cli.verify.Finding.problem;
 
 import io.pacekeeper.api.Durations;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.Witnesses;
+import java.util.Collection;
 import java.util.List;
 
-/** Checks that the nodes would keep each other's leases, if any of them has a peer port. */
+/** Checks that the nodes would keep each other's leases, if they have a peer port or a database. */
 final class PeerChecks {
   private static final String CHECK = "peers";
 
   private PeerChecks() {}
 
-  static List<Finding> of(List<Member> members) {
-    return members.stream().allMatch(member -> member.document().peer() == null)
-        ? List.of()
-        : members.stream().map(member -> check(member, members).about(member.name())).toList();
+  static List<Finding> of(List<Member> members, Collection<ResourceDefinition> resources) {
+    if (members.isEmpty() || members.stream().anyMatch(one -> one.document().peer() != null)) {
+      return members.stream().map(member -> check(member, members).about(member.name())).toList();
+    }
+    // A database takes longer to stop than the end of a lease allows, and long to start again.
+    return resources.stream()
+        .filter(one -> one.agent() != null && one.isPromotable())
+        .map(one ->
+            problem(
+                    CHECK,
+                    "no node has a peer port, so a short outage of the store stops it on all hosts",
+                    "give every node a peer port, with PACEKEEPER_PEER_PORT=7400 for pk host run")
+                .about(one.id()))
+        .toList();
   }
 
   private static Finding check(Member member, List<Member> members) {

@@ -1,11 +1,10 @@
 package io.pacekeeper.cli.verify;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.cli.shared.DisplayText;
 import io.pacekeeper.cli.shared.ExitStatus;
 import io.pacekeeper.cli.verify.Finding.Result;
+import io.pacekeeper.store.json.JsonArray;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.StatusJson;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,10 +63,10 @@ final class Report {
   }
 
   String json() {
-    ObjectNode root = JsonNodeFactory.instance.objectNode();
-    ArrayNode array = root.put("schema", SCHEMA).put("cluster", cluster).putArray("findings");
+    JsonObject root = new JsonObject();
+    JsonArray array = root.put("schema", SCHEMA).put("cluster", cluster).putArray("findings");
     for (Finding finding : findings) {
-      ObjectNode one = array.addObject();
+      JsonObject one = array.addObject();
       one.put("check", finding.check()).put("result", DisplayText.word(finding.result()));
       finding.subjects().forEach(one.putArray("subjects")::add);
       one.put("text", finding.text()).put("remedy", finding.remedy());

@@ -1,6 +1,7 @@
 package io.pacekeeper.cli.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -9,6 +10,8 @@ import io.pacekeeper.api.AgentDefinition;
 import io.pacekeeper.api.Companion;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.fencing.FencingDeviceDefinition;
+import io.pacekeeper.api.fencing.FencingResult;
 import io.pacekeeper.cli.PkCall;
 import io.pacekeeper.store.json.DocumentFormat;
 import io.pacekeeper.zookeeper.ZooKeeperClusterClient;
@@ -18,9 +21,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -196,20 +201,44 @@ class AgentPasswordsTest {
   }
 
   @Test
-  void aNodeWithAPasswordInItsCodeStartsAndVerifyObjectsUntilItIsInAFile() {
+  void aPasswordFromCodeNeverReachesTheStoreButItsFileDoes() {
     done(grant("observer"));
     AgentDefinition agent = new AgentDefinition("ocf:shop:Db").with("password", PASSWORD);
+    Resource db = Resource.of("db", agent).build();
+    FencingDeviceDefinition ipmi =
+        FencingDeviceDefinition.builder("ipmi")
+            .hosts("node2")
+            .build()
+            .withAgent(new AgentDefinition("fence_ipmilan").with("password", PASSWORD));
 
-    try (HaNode node = node().resource(Resource.of("db", agent).build()).join()) {
-      await().atMost(TIMEOUT).until(() -> readByAnna().contains(PASSWORD));
+    try (HaNode node = node().join()) {
+      assertThat(
+              List.<ThrowingCallable>of(
+                  () -> node().resource(db),
+                  () -> node.add(db),
+                  () -> node().fencingDevice(ipmi, _ -> FencingResult.failed("unused"))))
+          .allSatisfy(declaration ->
+              assertThatIllegalArgumentException()
+                  .isThrownBy(declaration)
+                  .withMessageContaining("secretFile(\"password\", path)")
+                  .withMessageNotContaining(PASSWORD));
+
+      node.add(Resource.of("db", agent.with("password@file", "/etc/pacekeeper/db")).build());
+
+      await().atMost(TIMEOUT).until(() -> readByAnna().contains("/etc/pacekeeper/db"));
+      assertThat(readByAnna()).doesNotContain(PASSWORD);
+    }
+  }
+
+  @Test
+  void aNodeJoinsAClusterWhoseStoreAlreadyHasAPassword() {
+    done("resource create db ocf:shop:Db password=hunter2 --force");
+    done(grant("observer") + " --force");
+
+    try (HaNode _ = node().hostAgents(true).join()) {
+      assertThat(readByAnna()).contains(PASSWORD);
       assertVerifyObjects("verify");
       assertVerifyObjects("verify --credentials-file " + anna);
-    }
-
-    AgentDefinition corrected = agent.with("password@file", "/etc/pacekeeper/db");
-    try (HaNode node = node().resource(Resource.of("db", corrected).build()).join()) {
-      await().atMost(TIMEOUT).until(() -> !readByAnna().contains(PASSWORD));
-      assertThat(pk("verify").out()).doesNotContain("agent-passwords");
     }
   }
 

@@ -122,7 +122,7 @@ class StatusAdviceTest extends AdviceFixture {
     settle();
 
     assertThat(follow("pk history", alert("", "ledger"))).contains("monitor");
-    follow("pk resource refresh", status());
+    follow("pk resource cleanup", status());
   }
 
   private void failThreeTimesOnNode1() {
@@ -150,7 +150,7 @@ class StatusAdviceTest extends AdviceFixture {
   }
 
   @ParameterizedTest
-  @CsvSource({"status, pk resource refresh", "resource explain ledger, pk resource cleanup"})
+  @CsvSource({"status, pk resource cleanup", "resource explain ledger, pk resource cleanup"})
   void theAdviceEndsTheBanAfterAThirdFailure(String command, String advice) {
     failThreeTimesOnNode1();
 
@@ -178,7 +178,7 @@ class StatusAdviceTest extends AdviceFixture {
     failing.clear();
 
     assertThat(status()).contains("Correct the cause of its failure");
-    follow("pk resource refresh", status());
+    follow("pk resource cleanup", status());
   }
 
   @Test

@@ -4,10 +4,12 @@ import static java.time.Duration.ofHours;
 import static java.time.Duration.ofMinutes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.pacekeeper.core.document.DocumentKey.Kind;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.jobs.Job;
 import io.pacekeeper.testkit.store.SimulatedStore;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,20 @@ class WipedStoreAdviceTest extends AdviceFixture {
     follow("pk token raise", status());
     assertThat(status()).doesNotContain(LOST);
     follow("pk resource cleanup", status());
+    assertThat(bills).hasValue(1);
+  }
+
+  @Test
+  void theElectionNoticesAWipeThatHasLeftTheLeases() {
+    Set<Kind> left = Set.of(Kind.CONFIG, Kind.LEASE, Kind.MEMBER);
+    virtual.store().readAll().stream()
+        .map(Stored::key)
+        .filter(key -> !left.contains(key.kind()))
+        .forEach(virtual.store()::delete);
+    cluster.advance(ofMinutes(3));
+
+    assertThat(status()).contains(LOST);
+    follow("pk token raise", status());
     assertThat(bills).hasValue(1);
   }
 

@@ -4,7 +4,6 @@ import static io.pacekeeper.cli.advice.Advice.advised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.pacekeeper.api.HaNode;
 import io.pacekeeper.core.document.DocumentKey;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -52,7 +51,7 @@ class ClusterAdviceTest extends ClusterFixture {
     assertThat(status("Health: healthy")).contains("node2  online");
     assertThat(config().participation("node2").enabled()).isTrue();
 
-    follow("pk cluster stop", pk("cluster", "node", "delete", "node1").err());
+    assertThat(pk("cluster", "stop", "node1").err()).isEmpty();
     follow("pk cluster node delete", pk("verify").out().replaceAll("\n {5,}", " "), "node1");
     awaitStarted("ledger", "node2");
     nodes.get(0).close();
@@ -64,7 +63,7 @@ class ClusterAdviceTest extends ClusterFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"delete", "add", "status"})
+  @ValueSource(strings = {"delete", "add"})
   void aNodeThatWasDeletedFromAnOpenClusterIsLedBackBy(String command) {
     nodes.add(builder("node1").awaitSetup(false).join());
     nodes.add(builder("node2").awaitSetup(false).join());
@@ -73,34 +72,36 @@ class ClusterAdviceTest extends ClusterFixture {
 
     follow(
         "pk cluster start",
-        switch (command) {
-          case "delete" -> deleted;
-          case "add" -> pk("cluster", "node", "add", "node2").err();
-          default -> status("node2 is not in the cluster");
-        });
+        command.equals("add") ? pk("cluster", "node", "add", "node2").out() : deleted);
 
     assertThat(status("Health: healthy")).contains("node2  online");
   }
 
   @Test
-  void aSetupThatComesAfterItsNodesNamesAwaitSetupAndDestroysNothing() {
-    nodes.add(builder("node1").awaitSetup(false).join());
-    awaitStarted("ledger", "node1");
+  void aSetupThatComesAfterItsNodesMustNameThemAllAndStopsNothing() {
+    joined("node1", "node2");
+    String life = lease("node1").incarnation();
 
-    String refusal = pk("cluster", "setup", "shop", "node1").err();
-    assertThat(refusal)
-        .containsSubsequence("if ", "end all its JVMs", "awaitSetup(true)")
-        .doesNotContain("destroy");
+    String refusal = pk("cluster", "setup", "shop", "node2", "node3").err();
+    assertThat(config().nodes()).isNull();
+    follow("pk cluster setup", refusal);
 
-    nodes.get(0).close();
-    HaNode again = builder("node1").cluster("store").awaitSetup(true).start();
-    nodes.add(again);
-    await()
-        .atMost(TIMEOUT)
-        .until(() -> pk("status", "--cluster", "store").out().contains("wait for the cluster"));
-    follow("pk cluster setup", refusal, "store", "--cluster", "store");
+    assertThat(config().nodes()).containsOnlyKeys("node1", "node2", "node3");
+    assertThat(config().participation("node1").enabled()).isTrue();
+    assertThat(config().participation("node3").enabled()).isFalse();
+    assertThat(lease("node1").incarnation()).isEqualTo(life);
+    assertThat(active("ledger")).isEqualTo("node1");
+  }
 
-    await().atMost(TIMEOUT).until(() -> again.isActive("ledger"));
-    assertThat(stored(DocumentKey.CONFIG)).isNotNull();
+  @Test
+  void aSetupLeavesOutANodeThatWasRemovedAsAdvised() {
+    joined("node1", "node2");
+
+    follow("pk cluster node delete", pk("cluster", "setup", "shop", "node1").err(), "node2");
+
+    assertThat(pk("cluster", "setup", "shop", "node1").out())
+        .startsWith("node1: takes part (host ")
+        .endsWith("Cluster shop has been set up. It was open, and now admits only these nodes.\n");
+    status("Health: healthy");
   }
 }

@@ -16,11 +16,13 @@ import io.pacekeeper.core.document.Document;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.ElectedDocument;
 import io.pacekeeper.core.document.LeaseDocument;
+import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.OrderNumber;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.protocol.FeatureSet;
+import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.store.ClusterClient;
 import io.pacekeeper.store.ClusterClient.WriteResult;
@@ -63,6 +65,23 @@ class ClusterBackupTest extends BackupFixture {
 
     assertThat(ClusterView.of(target.documents(), Instant.now()).status().warnings())
         .noneMatch(text -> text.contains("is missing"));
+  }
+
+  @Test
+  void aRestoredClusterKnowsWhoHadChangedANodeThatWasDeleted() {
+    put(DocumentKey.node("node7"), NodeDocument.EMPTY);
+    succeeds(pk("node", "attribute", "node7", "rack=b"));
+    succeeds(pk("node", "standby", "node7", "--reason", "sold"));
+    succeeds(cluster("", "node delete node7"));
+    succeeds(cluster("", "backup FILE"));
+    ClusterClient target = connect("new");
+
+    Restoration.run(BackupFile.read(file), target, null, note(0));
+
+    assertThat(target.view().history().events())
+        .extracting(ClusterHistory.Event::text)
+        .anyMatch(text -> text.contains("rack") && text.contains("via pk node attribute"))
+        .anyMatch(text -> text.startsWith("standby of node7 (reason: sold)"));
   }
 
   @Test

@@ -43,6 +43,7 @@ abstract class ClusterFixture {
 
   private EmbeddedZooKeeper zooKeeper;
   private String chroot = "";
+  private int tests;
 
   @BeforeAll
   void startZooKeeper(@TempDir Path folder) {
@@ -57,7 +58,7 @@ abstract class ClusterFixture {
 
   @BeforeEach
   void chooseChroot(TestInfo test) {
-    chroot = "/" + test.getTestMethod().orElseThrow().getName();
+    chroot = "/" + test.getTestMethod().orElseThrow().getName() + ++tests;
   }
 
   @AfterEach
@@ -76,6 +77,14 @@ abstract class ClusterFixture {
     setup.add("--start");
     PkCall call = pk(setup.toArray(String[]::new));
     assertThat(call.err()).isEmpty();
+    awaitStarted("ledger", "node1");
+  }
+
+  /** Lets these nodes make an open cluster. */
+  void joined(String... names) {
+    for (String name : names) {
+      nodes.add(builder(name).awaitSetup(false).join());
+    }
     awaitStarted("ledger", "node1");
   }
 

@@ -16,6 +16,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code pk cluster node add} and {@code delete}. */
 @Tag("slow")
@@ -23,14 +25,6 @@ class ClusterNodeTest extends ClusterFixture {
   @Test
   void aDeletedNodeLeavesOnlyItsLeaseAndCanBeAddedAgain() {
     started("node1", "node2", "node3");
-    PkCall refused = pk("cluster", "node", "delete", "node1");
-    assertThat(refused.err())
-        .isEqualTo(
-            "pk: node1 takes part and runs ledger; stop it first with pk cluster stop node1, or use"
-                + " --force\n");
-    assertThat(refused.status()).isEqualTo(ExitStatus.FAILED);
-    assertThat(refused.out()).isEmpty();
-
     assertThat(pk("cluster", "stop", "node2").status()).isEqualTo(ExitStatus.DONE);
     PkCall deleted = pk("cluster", "node", "delete", "node2");
     assertThat(deleted.err()).isEmpty();
@@ -60,6 +54,61 @@ class ClusterNodeTest extends ClusterFixture {
     assertThat(pk("cluster", "node", "delete", "node1", "--force").out())
         .startsWith("node1: stopping\nnode1: stopped\nnode1: deleted\n");
     assertThat(active("ledger")).isNotEqualTo("node1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aNodeIsRemovedAndAddedWithTheFlagsOfPcs(boolean closed) {
+    if (closed) {
+      started("node1", "node2");
+    } else {
+      joined("node1", "node2");
+    }
+
+    assertThat(pk("cluster", "node", "remove", "node1").out())
+        .startsWith("node1: stopping\nnode1: stopped\nnode1: deleted\n");
+    awaitStarted("ledger", "node2");
+    awaitWaiting("node1");
+    await().atMost(TIMEOUT).until(() -> pk("status").out().contains("Health: healthy"));
+
+    PkCall added = pk("cluster", "node", "add", "node1", "--start", "--wait", "--enable");
+    assertThat(added.err()).isEmpty();
+    assertThat(added.out()).endsWith(", enabled\nnode1: started\n");
+    assertThat(config().nodes() != null).isEqualTo(closed);
+  }
+
+  @Test
+  void aNodeThatHasJoinedAnOpenClusterByItselfCanBeAdded() {
+    joined("node1");
+    pk("cluster", "disable", "node1");
+
+    PkCall added = pk("cluster", "node", "add", "node1", "--start", "--enable");
+
+    assertThat(added.err()).isEmpty();
+    assertThat(config().participation("node1").enabled()).isTrue();
+    assertThat(active("ledger")).isEqualTo("node1");
+  }
+
+  @Test
+  void theLastNodeOfAnOpenClusterIsNotStopped() {
+    joined("node1");
+
+    assertRefused(
+        pk("cluster", "node", "remove", "node1"),
+        "node1 is the last node of the cluster; to delete the cluster, run pk cluster destroy");
+  }
+
+  @Test
+  void aRemovalDropsWhatWasKeptForRemovedJvmsThatHaveEnded() {
+    started("node1", "node2", "node3");
+    pk("cluster", "node", "remove", "node2");
+    nodes.get(1).close();
+    await().atMost(TIMEOUT).until(() -> stored(DocumentKey.host("node2")) == null);
+
+    pk("cluster", "node", "remove", "node3");
+
+    assertThat(config().participation()).containsOnlyKeys("node1", "node3");
+    assertThat(config().nodes()).containsOnlyKeys("node1");
   }
 
   @Test

@@ -159,9 +159,9 @@ class ClusterStartTest extends ClusterFixture {
     nodes.add(builder("node1").awaitSetup(false).join());
     nodes.add(builder("node2").awaitSetup(false).join());
     assertThat(pk("cluster", "status").out()).contains("Open: every node may join.");
-    assertRefused(
+    assertDone(
         pk("cluster", "node", "add", "node3"),
-        "the cluster is open: every node may join, so there is no need to add one");
+        "node3: may join the open cluster, its JVM is not running yet, enabled");
     assertThat(pk("cluster", "node", "delete", "node2", "--force").out())
         .contains("node2: deleted", "a JVM of this name can join again when it starts");
     assertThat(lease("node2").state()).isEqualTo(LeaseDocument.State.RELEASED);

@@ -215,7 +215,7 @@ class TokenCommandTest {
         .isEqualTo(
             """
             every new token is larger than %s (%s)
-            these resources keep their smaller token until they are restarted: ledger on node1
+            if these resources still run, they keep their smaller token until they are restarted: ledger on node1
             """
                 .formatted(
                     new OrderNumber(term + 1, 0xFFFF_FFFFL).token(),
@@ -308,6 +308,23 @@ class TokenCommandTest {
     assertThat(accepted).hasSize(2);
     assertThat(pk(advised("pk token raise", pk("status").out())).err()).isEmpty();
     await().atMost(TIMEOUT).until(() -> accepted.size() == 3);
+    assertThat(refused).isEmpty();
+  }
+
+  @Test
+  @Tag("thorough")
+  void theStatusShowsTheWaitAfterZooKeeperHasLostEverything() throws Exception {
+    Files.createDirectory(folder.resolve("backup"));
+
+    restore();
+
+    await()
+        .atMost(TIMEOUT.multipliedBy(2))
+        .until(() -> pk("status").out().contains("node1") && !node.isActive("ledger"));
+    String status = pk("status").out();
+    assertThat(status).contains("has lost its data", "nothing starts until about");
+    assertThat(pk(advised("pk token raise", status)).err()).isEmpty();
+    await().atMost(TIMEOUT).until(() -> accepted.size() == 2);
     assertThat(refused).isEmpty();
   }
 

@@ -20,7 +20,8 @@ class JobListTest {
         new JobStatus("every 24h", Instant.now().plus(Duration.ofDays(days)), null, null, null, 0);
     var job = new JobOverview("report", state, "node1", status, null, null, 0, null);
 
-    assertThat(JobList.nextRun(job, status).contains("clock")).isEqualTo(named);
+    assertThat(JobList.nextRun(job, status, /* paused= */ false).contains("clock"))
+        .isEqualTo(named);
   }
 
   @Test
@@ -29,6 +30,6 @@ class JobListTest {
     var job =
         new JobOverview("report", JobOverview.State.WAITING, "node1", status, null, null, 0, null);
 
-    assertThat(JobList.nextRun(job, status)).isEqualTo("on request");
+    assertThat(JobList.nextRun(job, status, /* paused= */ false)).isEqualTo("on request");
   }
 }

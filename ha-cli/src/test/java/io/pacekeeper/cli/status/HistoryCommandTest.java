@@ -72,8 +72,8 @@ class HistoryCommandTest {
     pk("resource disable service107");
     pk("node standby node1");
 
-    assertThat(pk("history --resource service106")).contains("is in standby");
-    assertThat(pk("history --resource service107")).doesNotContain("is in standby");
+    assertThat(pk("history --resource service106")).contains("put node1 in standby");
+    assertThat(pk("history --resource service107")).doesNotContain("put node1 in standby");
   }
 
   @Test
@@ -86,8 +86,8 @@ class HistoryCommandTest {
 
   @ParameterizedTest
   @CsvSource({
-    "resource disable ledger, resource enable ledger, target-role is Stopped",
-    "property set stop-all-resources=true, property set stop-all-resources=false, stop-all-resources is on"
+    "resource disable ledger, resource enable ledger, \\S+ enabled ledger",
+    "property set stop-all-resources=true, property set stop-all-resources=false, it starts again after a stop \\(stop-all-resources is on"
   })
   void theReasonOfAStopThatWasTakenBackIsNotThatOfTheMove(String stop, String resume, String why) {
     start(List.of(service("ledger")));
@@ -96,8 +96,6 @@ class HistoryCommandTest {
     pk(resume);
 
     assertThat(pk("history --resource ledger"))
-        .containsPattern(
-            "ledger moves from node1 to node2 in transition [\\d.]+: it starts again after a stop \\("
-                + why);
+        .containsPattern("ledger moves from node1 to node2 in transition [\\d.]+: " + why);
   }
 }

@@ -218,12 +218,11 @@ class ClusterChecksTest {
   void everyRoleOfAResourceNeedsAMonitor() {
     declare(service("a-none"));
     declare(service("b-one").monitor(ofSeconds(5), ofSeconds(5)));
-    declare(service("c-replicas").promotable(clone -> {}).monitor(ofSeconds(5), ofSeconds(5)));
     declare(
-        service("d-both")
+        service("c-replicas")
             .promotable(clone -> {})
-            .monitor(ofSeconds(5), ofSeconds(5))
-            .monitor(ofSeconds(4), ofSeconds(5), OnFail.RESTART, Role.PROMOTED));
+            .monitor(ofSeconds(5), ofSeconds(5), OnFail.RESTART, Role.UNPROMOTED));
+    declare(service("d-both").promotable(clone -> {}).monitor(ofSeconds(5), ofSeconds(5)));
 
     assertResults("monitors")
         .containsExactly(

@@ -5,6 +5,9 @@ import static io.pacekeeper.cli.verify.Finding.Result.PROBLEM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableSortedMap;
+import io.pacekeeper.api.AgentDefinition;
+import io.pacekeeper.api.Resource;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.PeerEndpoint;
 import io.pacekeeper.core.document.ReportDocument.Machine;
@@ -24,13 +27,36 @@ class PeerChecksTest {
 
   @Test
   void aClusterWithoutPeerPortsIsNotChecked() {
-    assertThat(PeerChecks.of(List.of(withoutPort("n1", "a")))).isEmpty();
+    assertThat(check(List.of(withoutPort("n1", "a")))).isEmpty();
+  }
+
+  @Test
+  void aPromotableDaemonNeedsPeers() {
+    List<ResourceDefinition> resources =
+        List.of(
+            daemon("db").promotable(_ -> {}).build().definition(),
+            daemon("address").build().definition(),
+            Resource.whileOpen("ledger", _ -> () -> {}).build().definition());
+
+    assertThat(PeerChecks.of(List.of(withoutPort("n1", "a")), resources))
+        .singleElement()
+        .matches(finding -> finding.result() == PROBLEM)
+        .asString()
+        .contains("db", "PACEKEEPER_PEER_PORT");
+    assertThat(
+            PeerChecks.of(
+                List.of(
+                    node("n1", "a", Set.of("n2"), Set.of()),
+                    node("n2", "b", Set.of("n1"), Set.of())),
+                resources))
+        .extracting(Finding::result)
+        .containsExactly(OK, OK);
   }
 
   @Test
   void nodesOnTwoHostsThatAnswerEachOtherAreFine() {
     assertThat(
-            PeerChecks.of(
+            check(
                 List.of(
                     node("n1", "a", Set.of("n2"), Set.of("gone")),
                     node("n2", "b", Set.of("n1"), Set.of()))))
@@ -41,7 +67,7 @@ class PeerChecksTest {
   @Test
   void eachGapIsAProblemOfItsOwn() {
     List<Finding> found =
-        PeerChecks.of(
+        check(
             List.of(
                 withoutPort("n1", "a"),
                 node("n2", "b", Set.of(), Set.of("n3")),
@@ -60,9 +86,17 @@ class PeerChecksTest {
 
   @Test
   void podsOfOneMachineAreNotApart() {
-    assertThat(PeerChecks.of(List.of(pod("n1", "n2"), pod("n2", "n1"))))
+    assertThat(check(List.of(pod("n1", "n2"), pod("n2", "n1"))))
         .extracting(Finding::result)
         .containsExactly(PROBLEM, PROBLEM);
+  }
+
+  private static List<Finding> check(List<Member> members) {
+    return PeerChecks.of(members, List.of());
+  }
+
+  private static Resource.Builder daemon(String id) {
+    return Resource.of(id, new AgentDefinition("ocf:heartbeat:Stateful"));
   }
 
   private static Member pod(String name, String witness) {
