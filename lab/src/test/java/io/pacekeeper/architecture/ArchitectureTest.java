@@ -2,7 +2,6 @@ package io.pacekeeper.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -14,7 +13,6 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -31,7 +29,6 @@ import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.runtime.IllegalTransitions;
-import io.pacekeeper.store.json.StatusJson;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -184,7 +181,7 @@ class ArchitectureTest {
         .resideInAPackage(CORE)
         .should()
         .dependOnClassesThat(
-            in("org.apache..", "org.slf4j..", "com.fasterxml..", "io.netty..", "picocli.."))
+            in("org.apache..", "org.slf4j..", "tools.jackson..", "io.netty..", "picocli.."))
         .check(CLASSES);
   }
 
@@ -247,22 +244,20 @@ class ArchitectureTest {
   void jacksonIsKnownToTheStoresAndTheProgramsAlone() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(STORE, ZOOKEEPER, POSTGRESQL, CLI, WEB, EXAMPLES)
+        .resideOutsideOfPackages(STORE, CLI, EXAMPLES)
         .should()
-        .dependOnClassesThat(in("com.fasterxml.."))
+        .dependOnClassesThat(in("tools.jackson.."))
         .check(CLASSES);
   }
 
   @Test
-  void onlyTheProgramsUseAnObjectMapper() {
+  void onlyTheExamplesUseAnObjectMapper() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(CLI, WEB, EXAMPLES)
-        .and()
-        .doNotBelongToAnyOf(StatusJson.class)
+        .resideOutsideOfPackages(EXAMPLES)
         .should()
-        .dependOnClassesThat(assignableTo(ObjectMapper.class).or(type(StatusJson.class)))
-        .because("its classes would be a tenth of a companion's memory")
+        .dependOnClassesThat(in("tools.jackson.databind..", "com.fasterxml.."))
+        .because("frameworks change their behaviour when they find a mapper on the class path")
         .check(CLASSES);
   }
 
@@ -279,7 +274,7 @@ class ArchitectureTest {
             "io.pacekeeper.postgresql")
         .should(
             new KeepForeignTypesOutOfSignatures(
-                "com.cronutils..", "com.google.common..", "org.apache..", "com.fasterxml.."))
+                "com.cronutils..", "com.google.common..", "org.apache..", "tools.jackson.."))
         .because("an application would be tied to our version of that library")
         .check(CLASSES);
   }

@@ -41,9 +41,8 @@ class LeaseKeepingTest {
           "zookeeper.json.",
           "zookeeper.store.");
 
-  /** Methods that only tools call, or that run on a thread for which others wait only briefly. */
-  private static final Set<String> ASIDE =
-      Set.of("BlockingLayer.askWhoAmI", "LastWords.print", "LastWords.speak");
+  /** Methods that run on a thread for which others wait only briefly. */
+  private static final Set<String> ASIDE = Set.of("LastWords.print", "LastWords.speak");
 
   @Test
   void itUsesNoLoggerPoolOrTimerOfTheApplication() {

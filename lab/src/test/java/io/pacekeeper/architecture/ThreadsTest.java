@@ -4,8 +4,8 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.Sets;
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import io.pacekeeper.api.Companion;
@@ -57,10 +57,10 @@ import org.junit.jupiter.api.io.TempDir;
  * <ul>
  *   <li>A thread that lasts, such as {@code -events}, goes on when memory is free. If a companion's
  *       thread fails for another cause, the node starts another companion.
- *   <li>If {@code -decisions}, {@code -close}, {@code ha-log}, {@code ha-postgresql-io} or {@code
- *       pacekeeper-adapter} cannot start, the caller does the work, and may block. A job's run and
- *       a device's call wait for a thread. Without {@code -advice}, a stop or a demotion runs
- *       without Spring's advice, and any other operation with advice fails.
+ *   <li>If {@code -decisions}, {@code -close}, {@code ha-stage}, {@code ha-log}, {@code
+ *       ha-postgresql-io} or {@code pacekeeper-adapter} cannot start, the caller does the work, and
+ *       may block. A job's run and a device's call wait for a thread. Without {@code -advice}, a
+ *       stop or a demotion runs without Spring's advice, and any other operation with advice fails.
  *   <li>A single task, such as an alert, a plan or a call of an agent, is lost or fails. Searches,
  *       trial connections and messages to peers are repeated. Without {@code pacekeeper-ready},
  *       jobs no longer wait for the application, and without PostgreSQL's listener the node polls.
@@ -90,7 +90,7 @@ class ThreadsTest {
       RuntimeNode          -close                  ThreadFailureTest        aNodeClosesWithoutAThreadForThat
       RuntimeNode          -shutdown               ShutdownTest             aJvmThatShutsDownWithoutThreads
       SystemTimer          -service-timer          SystemTimerTest          aTaskWithoutAThread
-      DetachedStage        whenClosed              ThreadFailureTest        aNodeClosesWithoutAThreadForThat
+      DetachedStage        ha-stage                ThreadFailureTest        aNodeClosesWithoutAThreadForThat
       RunningAgent         ha-resource-            ThreadFailureTest        aBodyWhoseThreadDies
       DeviceCalls          -fencing-               ThreadFailureTest        aFencingThreadThatDiesOutsideTheDevice
       DeviceCalls          -fencing-timer          DeviceCallsTest          anErrorOfTheTimer
@@ -128,6 +128,7 @@ class ThreadsTest {
           "CompanionDeadline",
           "CompanionLog",
           "CompanionProgram",
+          "DelayedTask",
           "HostCleanup",
           "KillNotice",
           "PipeFeed",
@@ -136,8 +137,13 @@ class ThreadsTest {
           "BlockingLayer",
           "LocalNetwork");
 
-  /** The JDK shares these among all code in a JVM, and replaces them. */
-  private static final String OF_THE_JDK = "process reaper.*|ForkJoinPool.commonPool.*";
+  /** The JDK shares these among all code in a JVM, and starts as many as it needs. */
+  private static final String OF_THE_JDK = "process reaper.*";
+
+  /** The methods of the JDK that use the common pool or virtual threads. */
+  private static final String ON_SHARED_THREADS =
+      "commonPool|defaultExecutor|delayedExecutor|orTimeout|completeOnTimeout|onExit|fork"
+          + "|parallel\\w*|ofVirtual|startVirtualThread|newVirtualThreadPerTaskExecutor";
 
   private static final DescribedPredicate<JavaClass> IN_A_NODE =
       resideInAnyPackage(
@@ -148,6 +154,17 @@ class ThreadsTest {
           "io.pacekeeper.agents..",
           "io.pacekeeper.micrometer..",
           "io.pacekeeper.spring..");
+
+  private static final DescribedPredicate<JavaClass> BESIDE_A_NODE =
+      resideInAnyPackage(
+          "io.pacekeeper.core..",
+          "io.pacekeeper.jobs..",
+          "io.pacekeeper.jdbc..",
+          "io.pacekeeper.store..",
+          "io.pacekeeper.pacemaker..",
+          "io.pacekeeper.web..",
+          "io.pacekeeper.testkit..",
+          "io.pacekeeper.cli..");
 
   private record Known(String creator, String name, String testClass, String test) {}
 
@@ -196,21 +213,24 @@ class ThreadsTest {
     return pooled && !isGivenThreads;
   }
 
-  /** The JDK's timer keeps the class loader of its first caller. */
+  /**
+   * The application can fill the common pool, and the carriers of virtual threads. The pool's timer
+   * also keeps the class loader of its first caller.
+   */
   @Test
-  void noThreadOfTheJdkInheritsTheClassLoaderOfANode() {
-    String inheriting = ".*CompletableFuture\\.(completeOnTimeout|orTimeout|delayedExecutor)\\(.*";
-    // The companion's process calls a method of JarCopies.
-    Set<String> allowed = Sets.union(NOT_IN_A_NODE, Set.of("JarCopies"));
-
+  void nothingRunsOnThreadsThatTheApplicationCanUseUp() {
     assertThat(
-            ProductClasses.ALL.that(IN_A_NODE).stream()
-                .filter(type -> !allowed.contains(outermost(type)))
-                .flatMap(type -> type.getCodeUnitCallsFromSelf().stream())
-                .filter(call -> call.getTarget().getFullName().matches(inheriting))
-                .map(JavaCall::getDescription))
-        .as("use a wait with a timeout")
+            ProductClasses.ALL.that(IN_A_NODE.or(BESIDE_A_NODE)).stream()
+                .flatMap(type -> type.getCodeUnitAccessesFromSelf().stream())
+                .filter(access -> usesSharedThreads(access.getTarget().getFullName()))
+                .map(JavaAccess::getDescription))
+        .as("use a platform thread of your own, or a wait with a timeout")
         .isEmpty();
+  }
+
+  private static boolean usesSharedThreads(String method) {
+    return method.matches("java\\..*\\.(%s)\\(.*".formatted(ON_SHARED_THREADS))
+        || (method.matches("java\\..*Async\\(.*") && !method.contains("concurrent.Executor"));
   }
 
   private static String outermost(JavaClass type) {

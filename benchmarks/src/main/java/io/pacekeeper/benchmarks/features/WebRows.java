@@ -90,21 +90,21 @@ final class WebRows {
 
     AtomicReference<Map<String, String>> change = new AtomicReference<>();
     rows.changes(
-        "page: /change, a disable",
+        "page: /begin and /result, a disable",
         () -> change.set(previewed("disable", service)),
-        () -> post("/change", requireNonNull(change.get())),
-        // The stop may still be under way, and would outdate a preview on the page.
+        () -> carryOut(requireNonNull(change.get())),
         () -> pk.run("resource enable --everybody " + service, ""));
     rows.changes(
         "page: /begin and /result, a restart",
         () -> change.set(previewed("restart", service)),
-        () -> {
-          String result =
-              "/result?id=" + post("/begin", requireNonNull(change.get())).path("id").asText();
-          Waits.await("the restart", () -> !state(result).equals("going"));
-          expect("done", state(result));
-        },
+        () -> carryOut(requireNonNull(change.get())),
         () -> {});
+  }
+
+  private void carryOut(Map<String, String> change) throws Exception {
+    String result = "/result?id=" + post("/begin", change).path("id").asText();
+    Waits.await("the " + change.get("verb"), () -> !state(result).equals("going"));
+    expect("done", state(result));
   }
 
   private String state(String path) throws Exception {

@@ -28,6 +28,7 @@ final class Cibs {
         Set.of(),
         ShardPlacement.NONE,
         ConstraintGraph.of(order.definitions()),
+        List.of(),
         List.of());
   }
 }

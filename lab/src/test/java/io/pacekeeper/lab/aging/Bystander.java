@@ -4,7 +4,6 @@ import static io.pacekeeper.lab.aging.RealStore.CLUSTER;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import com.fasterxml.jackson.core.util.InternCache;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
@@ -25,6 +24,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import tools.jackson.core.util.InternCache;
 
 /**
  * A program that lasts while pods come and go: a {@code node}, a {@code client} or the {@code

@@ -291,7 +291,7 @@ class ManyNamesTest {
   }
 
   private List<ClusterHistory.Event> history() {
-    return ClusterHistory.of(admin.documents()).events();
+    return admin.view().history().events();
   }
 
   /** A bystander that had stopped working would keep nothing new, either. */

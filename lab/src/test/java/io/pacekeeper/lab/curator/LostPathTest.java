@@ -16,6 +16,7 @@ import io.pacekeeper.zookeeper.store.CuratorChecks;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -67,10 +68,10 @@ class LostPathTest {
         HaNode second = named("node2", fromClientThatHad("/prod")).build();
         CuratorFramework atRoot = Candidate.newClient(servers)) {
       second.start();
-      String refusal =
-          SOON.until(
-              () -> second.connectionProblem().orElse(""),
-              text -> text.contains("has lost the path"));
+      CompletableFuture<Void> closed = second.whenClosed().toCompletableFuture();
+      SOON.until(closed::isCompletedExceptionally);
+      String refusal = closed.exceptionNow().getMessage();
+      assertThat(refusal).contains("has lost the path");
       assertThat(atRoot.checkExists().forPath("/pacekeeper")).isNull();
 
       try (HaNode advised = named("node3", advisedBy(refusal.replace("/PATH", "/prod"))).join()) {

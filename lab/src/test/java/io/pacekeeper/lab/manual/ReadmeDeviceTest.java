@@ -1,6 +1,8 @@
 package io.pacekeeper.lab.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.pacekeeper.api.fencing.FencingDevice;
 import io.pacekeeper.api.fencing.FencingTarget;
@@ -19,7 +21,10 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The README's fencing device compiles as it is shown, and keeps the contract of a device. */
 @Tag("slow")
@@ -84,5 +89,56 @@ class ReadmeDeviceTest extends FencingDeviceContract {
   @Override
   protected void silence() {
     board.silence();
+  }
+
+  @Test
+  void aBoardThatLagsIsAskedOnce() {
+    board.lag();
+
+    assertSwitchesOff();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PoweringOff", "Paused"})
+  void aHostThatHangsIsSwitchedOff(String state) {
+    board.hangIn(state);
+
+    assertSwitchesOff();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {301, 308})
+  void aRedirectWithinTheBoardIsFollowed(int status) {
+    board.redirect(status);
+
+    assertSwitchesOff();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noOtherBoardGetsThePassword(boolean redirects) {
+    try (RedfishBoard other = new RedfishBoard()) {
+      if (redirects) {
+        board.redirectTo(other.system());
+      } else {
+        board.announce(other.system());
+      }
+
+      assertThatThrownBy(() -> newDevice().off(target())).hasMessageContaining(other.system());
+      assertThat(other.requests()).isZero();
+    }
+  }
+
+  @Test
+  void aCircleOfRedirectsEnds() {
+    board.redirectTo(board.system());
+
+    assertThatThrownBy(() -> newDevice().off(target())).hasMessageContaining("redirects");
+  }
+
+  private void assertSwitchesOff() {
+    assertTimeoutPreemptively(
+        TIMEOUT, () -> assertThat(newDevice().off(target()).isSuccess()).isTrue());
+    assertThat(board.isOff()).isTrue();
   }
 }

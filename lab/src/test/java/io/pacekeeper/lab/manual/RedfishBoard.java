@@ -20,6 +20,12 @@ final class RedfishBoard implements AutoCloseable {
   private final HttpServer server;
   private String power = "On";
   private int looks;
+  private String target = RESET;
+  private boolean asked;
+  private boolean lags;
+  private int redirect;
+  private String location = "";
+  private int requests;
   private boolean silent;
 
   RedfishBoard() {
@@ -45,33 +51,71 @@ final class RedfishBoard implements AutoCloseable {
     return isOff() ? 1 : 0;
   }
 
+  /** The host stays in this state until a request switches it off. */
+  synchronized void hangIn(String state) {
+    power = state;
+  }
+
+  /** The board reports the old state until the host is off. */
+  synchronized void lag() {
+    lags = true;
+  }
+
+  /** From now on the board redirects each address that lacks a slash at its end. */
+  synchronized void redirect(int status) {
+    redirect = status;
+  }
+
+  /** From now on the board redirects each request to this address. */
+  synchronized void redirectTo(String address) {
+    location = address;
+  }
+
+  /** From now on the board gives this address for its action. */
+  synchronized void announce(String address) {
+    target = address;
+  }
+
+  synchronized int requests() {
+    return requests;
+  }
+
   synchronized void silence() {
     silent = true;
   }
 
   private synchronized void answer(HttpExchange exchange) throws IOException {
+    requests++;
     if (silent) {
       return;
     }
     String request = exchange.getRequestMethod() + " " + exchange.getRequestURI();
+    String end = redirect == 0 ? "" : "/";
     String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
     if (!("Basic " + LOGIN).equals(exchange.getRequestHeaders().getFirst("Authorization"))) {
       exchange.sendResponseHeaders(401, -1);
-    } else if (request.equals("GET " + SYSTEM)) {
+    } else if (!location.isEmpty()) {
+      exchange.getResponseHeaders().add("Location", location);
+      exchange.sendResponseHeaders(307, -1);
+    } else if (!request.endsWith(end)) {
+      exchange.getResponseHeaders().add("Location", exchange.getRequestURI() + end);
+      exchange.sendResponseHeaders(redirect, -1);
+    } else if (request.equals("GET " + SYSTEM + end)) {
       tellPower(exchange);
-    } else if (!request.equals("POST " + RESET)) {
+    } else if (!request.equals("POST " + RESET + end)) {
       exchange.sendResponseHeaders(404, -1);
-    } else if (isOff() || !body.contains("\"ForceOff\"")) {
+    } else if (asked || !body.contains("\"ForceOff\"")) {
       exchange.sendResponseHeaders(409, -1);
     } else {
-      power = "PoweringOff";
+      asked = true;
+      power = lags ? power : "PoweringOff";
       exchange.sendResponseHeaders(204, -1);
     }
     exchange.close();
   }
 
   private void tellPower(HttpExchange exchange) throws IOException {
-    if (power.equals("PoweringOff") && ++looks > 1) {
+    if (asked && ++looks > 1) {
       power = "Off";
     }
     exchange.sendResponseHeaders(200, 0);
@@ -79,7 +123,7 @@ final class RedfishBoard implements AutoCloseable {
         """
         {"PowerState": "%s", "Actions": {"#ComputerSystem.Reset": {"target": "%s"}}}
         """
-            .formatted(power, RESET);
+            .formatted(power, target);
     exchange.getResponseBody().write(system.getBytes(UTF_8));
   }
 

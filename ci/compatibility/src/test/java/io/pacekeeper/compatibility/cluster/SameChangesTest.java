@@ -230,7 +230,7 @@ class SameChangesTest {
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
   }
 
-  private static void click(int port, String fields) {
+  private static void click(int port, String fields) throws IOException {
     Map<String, String> request = parse(fields);
     // A preview is outdated if the cluster has acted meanwhile.
     HttpResponse<String> answer =
@@ -244,10 +244,22 @@ class SameChangesTest {
                       JSON.readTree(post(port, "pacekeeper-page/preview", request).body())
                           .path("digest")
                           .asText());
-                  return post(port, "pacekeeper-page/change", request);
+                  return post(port, "pacekeeper-page/begin", request);
                 },
                 response -> response.statusCode() != 412);
     assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    String id = JSON.readTree(answer.body()).path("id").asText();
+    URI result = answer.uri().resolve("result?id=" + id);
+    assertThat(await().atMost(TIMEOUT).until(() -> get(result), body -> !body.contains("going")))
+        .contains("\"state\":\"done\"");
+  }
+
+  private static String get(URI uri) throws IOException, InterruptedException {
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      return client
+          .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+          .body();
+    }
   }
 
   private static HttpResponse<String> post(int port, String path, Map<String, String> body)

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.compatibility.cluster.StoredCluster.Shown;
@@ -73,7 +75,21 @@ class StoredClusterTest {
     Path input = Files.createTempFile(folder, "input", ".json");
     Files.writeString(input, release.text("scheduler-input.json"));
     JsonNode released = JSON.readTree(release.text(shown.file));
+    forgetThatThePrimaryHadNoMonitor(released);
     assertThat(JsonComparison.missing(released, cluster.show(shown, input))).isEmpty();
+  }
+
+  /** Since 0.12.0, the plain monitor of {@code store} checks its primary too. */
+  private static void forgetThatThePrimaryHadNoMonitor(JsonNode released) {
+    for (JsonNode instance : released.findParents("unmonitoredPrimary")) {
+      ((ObjectNode) instance).put("unmonitoredPrimary", false);
+    }
+    if (released.get("findings") instanceof ArrayNode findings) {
+      findings.removeIf(finding ->
+          finding.path("check").asText().equals("monitors")
+              && (finding.path("result").asText().equals("ok")
+                  || finding.path("subjects").path(0).asText().equals("store")));
+    }
   }
 
   @Test

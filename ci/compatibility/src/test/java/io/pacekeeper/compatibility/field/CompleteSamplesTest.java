@@ -2,12 +2,11 @@ package io.pacekeeper.compatibility.field;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.internal.JobStatusKey;
 import io.pacekeeper.core.document.DocumentKey.Kind;
+import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonArray;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.store.json.JsonWriter;
 import io.pacekeeper.store.json.SavedInputFormat;
@@ -41,9 +40,9 @@ class CompleteSamplesTest {
   @Test
   void eachFieldThatAReaderOfJsonAsksForIsInASample() throws IOException {
     for (Sample sample : Sample.ofToday()) {
-      ObjectNode watched = watched(sample.stored());
+      JsonObject watched = watched(Trees.stored(sample.stored()));
       if (sample.format(folder) instanceof JsonFormats.Documents documents) {
-        documents.read(watched);
+        DocumentFormat.read(documents.kind(), JsonReader.of(watched));
       } else if (sample.kind().equals("input")) {
         Internals.call(SavedInputFormat.class.getName(), "read", JsonReader.of(watched));
       }
@@ -88,28 +87,24 @@ class CompleteSamplesTest {
   }
 
   /** Returns a copy that notes which line of which reader asks for which field. */
-  @SuppressWarnings("unchecked") // ObjectNode overrides deepCopy() with an unchecked type.
-  private ObjectNode watched(ObjectNode json) {
-    ObjectNode copy =
-        new ObjectNode(JsonNodeFactory.instance) {
+  private JsonObject watched(JsonObject json) {
+    JsonObject copy =
+        new JsonObject() {
           @Override
-          public JsonNode get(String name) {
-            JsonNode value = super.get(name);
-            sampled.merge(name + " in " + reader(), value != null, Boolean::logicalOr);
-            return value;
+          public Object get(String name) {
+            sampled.merge(name + " in " + reader(), has(name), Boolean::logicalOr);
+            return super.get(name);
           }
         };
-    json.properties().forEach(field -> copy.set(field.getKey(), watchedPart(field.getValue())));
+    json.fields().forEach((name, value) -> copy.put(name, watchedPart(value)));
     return copy;
   }
 
-  private JsonNode watchedPart(JsonNode json) {
-    if (json.isArray()) {
-      ArrayNode copy = JsonNodeFactory.instance.arrayNode();
-      json.forEach(element -> copy.add(watchedPart(element)));
-      return copy;
+  private Object watchedPart(Object json) {
+    if (json instanceof JsonArray array) {
+      array.replaceAll(this::watchedPart);
     }
-    return json instanceof ObjectNode object ? watched(object) : json;
+    return json instanceof JsonObject object ? watched(object) : json;
   }
 
   private static String reader() {

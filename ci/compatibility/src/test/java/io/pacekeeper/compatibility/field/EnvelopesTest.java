@@ -4,14 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.postgresql.store.Bodies;
 import io.pacekeeper.store.json.DocumentFormat;
+import io.pacekeeper.store.json.JsonObject;
 import io.pacekeeper.store.json.JsonReader;
-import io.pacekeeper.store.json.JsonWriter;
+import io.pacekeeper.store.json.StatusJson;
 import io.pacekeeper.store.json.UnknownFields;
 import io.pacekeeper.zookeeper.json.CodeList;
 import io.pacekeeper.zookeeper.json.DocumentChunks;
@@ -19,6 +18,7 @@ import io.pacekeeper.zookeeper.json.DocumentParts;
 import io.pacekeeper.zookeeper.store.LeaseIdentity;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +44,9 @@ class EnvelopesTest {
   void theChunksOfADocumentAreJoined(Release release) throws IOException {
     List<String> names = DocumentChunks.names(recorded(release, "header"));
     Map<String, byte[]> chunks = new HashMap<>();
-    for (Map.Entry<String, JsonNode> chunk : recorded(release, "chunks").properties()) {
-      chunks.put(chunk.getKey(), chunk.getValue().binaryValue());
+    JsonObject recorded = recorded(release, "chunks");
+    for (String name : recorded.fields().keySet()) {
+      chunks.put(name, Base64.getDecoder().decode(recorded.text(name)));
     }
 
     assertThat(names).hasSizeGreaterThan(1);
@@ -55,12 +56,12 @@ class EnvelopesTest {
   @ParameterizedTest
   @EnumSource(from = "V0_10_0")
   void aMemberNamesItsCodeList(Release release) throws IOException {
-    ObjectNode member = recorded(release, "member");
+    JsonObject member = recorded(release, "member");
     byte[] list = DocumentFormat.bytes(recorded(release, "codeList"));
 
     assertThat(CodeList.takeName(member)).isEqualTo(DocumentChunks.name(list));
     assertThat(CodeList.read(list)).containsExactly("ledger", "mail");
-    assertThat(member.path("format").asInt()).isEqualTo(DocumentFormat.FORMAT);
+    assertThat(member.get("format")).isEqualTo(DocumentFormat.FORMAT);
   }
 
   @ParameterizedTest
@@ -74,7 +75,7 @@ class EnvelopesTest {
   @ParameterizedTest
   @EnumSource(from = "V0_10_0")
   void aCompressedBodyOfPostgresIsRead(Release release) throws IOException {
-    byte[] body = recorded(release, "row").get("body").binaryValue();
+    byte[] body = Base64.getDecoder().decode(recorded(release, "row").text("body"));
 
     assertThat(Internals.callOn(new Bodies(1 << 20, DocumentFormat::parse), "decode", KEY, body))
         .isEqualTo(DocumentFormat.read(KEY.kind(), JsonReader.of(large())));
@@ -83,41 +84,45 @@ class EnvelopesTest {
   @ParameterizedTest
   @EnumSource(from = "V0_10_0")
   void theCheckpointsThatATransactionHasSavedAreRead(Release release) throws IOException {
-    assertThat(Internals.call(OVERLAY, "read", recorded(release, "overlay").toString()))
+    assertThat(Internals.call(OVERLAY, "read", StatusJson.line(recorded(release, "overlay"))))
         .isEqualTo(VALUES);
   }
 
   /** No later release writes parts. */
   @Test
   void thePartsOfADocumentAreJoinedOnlyIfTheyBelongTogether() throws IOException {
-    ObjectNode whole = znode("directives");
-    ObjectNode part = znode("directives/part-0");
+    JsonObject whole = znode("directives");
+    JsonObject part = znode("directives/part-0");
     DocumentParts.Header header = DocumentParts.takeHeader(whole);
 
     assertThat(header).isEqualTo(new DocumentParts.Header(1, "4aaed12bb0070b68"));
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> DocumentParts.join(whole, header, 0, part.deepCopy().put("stamp", "0")));
+        .isThrownBy(() ->
+            DocumentParts.join(whole, header, 0, znode("directives/part-0").put("stamp", "0")));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> DocumentParts.join(whole, header, 1, part));
-    assertThat(whole.get("stopped").size()).isLessThan(300);
+    assertThat(((JsonObject) whole.get("stopped")).fields()).hasSizeLessThan(300);
     DocumentParts.join(whole, header, 0, part);
-    assertThat(whole.get("stopped").size()).isEqualTo(300);
+    assertThat(((JsonObject) whole.get("stopped")).fields()).hasSize(300);
   }
 
   @Test
   @EnabledIfSystemProperty(named = Release.RECORD, matches = ".+")
   void recordsThisVersion() throws IOException {
-    ObjectNode json = JsonWriter.empty().node();
+    JsonObject json = new JsonObject();
 
     List<byte[]> chunks = DocumentChunks.cut(DocumentFormat.bytes(large()));
     List<String> names = chunks.stream().map(DocumentChunks::name).toList();
-    json.set("header", DocumentFormat.parse(DocumentChunks.header(KEY.kind(), names)));
-    ObjectNode children = json.putObject("chunks");
-    chunks.forEach(one -> children.put(DocumentChunks.name(one), DocumentChunks.compress(one)));
+    json.put("header", DocumentFormat.parse(DocumentChunks.header(KEY.kind(), names)));
+    JsonObject children = json.putObject("chunks");
+    chunks.forEach(one ->
+        children.put(
+            DocumentChunks.name(one),
+            Base64.getEncoder().encodeToString(DocumentChunks.compress(one))));
 
-    ObjectNode member = json.putObject("member");
-    member.putArray("agents").add("ledger").add("mail");
-    json.set("codeList", DocumentFormat.parse(CodeList.moveOut(member)));
+    JsonObject member = json.putObject("member");
+    member.put("agents", List.of("ledger", "mail"));
+    json.put("codeList", DocumentFormat.parse(CodeList.moveOut(member)));
 
     Object mark = Internals.call(LeaseIdentity.class.getName(), "naming", MARK, UnknownFields.NONE);
     ((UnknownFields) mark).addTo(json.putObject("lease"));
@@ -125,25 +130,26 @@ class EnvelopesTest {
     Object document = DocumentFormat.read(KEY.kind(), JsonReader.of(large()));
     Object body =
         Internals.call(Bodies.class.getName(), "encode", KEY, document, UnknownFields.NONE);
-    json.putObject("row").put("body", (byte[]) Internals.callOn(body, "bytes"));
-    json.set("overlay", (JsonNode) Internals.call(OVERLAY, "write", VALUES));
+    json.putObject("row")
+        .put("body", Base64.getEncoder().encodeToString((byte[]) Internals.callOn(body, "bytes")));
+    json.put("overlay", Internals.call(OVERLAY, "write", VALUES));
 
-    Files.writeString(Release.recorded(FILE), json.toPrettyString() + "\n");
+    Files.writeString(Release.recorded(FILE), StatusJson.pretty(json) + "\n");
   }
 
-  private static ObjectNode large() {
-    ObjectNode json = JsonWriter.empty().node();
+  private static JsonObject large() {
+    JsonObject json = new JsonObject();
     json.put("type", "declared").put("format", 1).put("application", "shop").put("version", 1);
     json.putObject("refused").put("ledger", LARGE);
     return json;
   }
 
-  private static ObjectNode recorded(Release release, String name) throws IOException {
-    return (ObjectNode) DocumentFormat.parse(release.text(FILE).getBytes(UTF_8)).get(name);
+  private static JsonObject recorded(Release release, String name) throws IOException {
+    return (JsonObject) DocumentFormat.parse(release.text(FILE).getBytes(UTF_8)).get(name);
   }
 
   /** Returns the data of a znode of 0.2.0, which stands in the line after its path. */
-  private static ObjectNode znode(String path) throws IOException {
+  private static JsonObject znode(String path) throws IOException {
     List<String> lines = Release.V0_2_0.lines("large-documents.txt");
     int head =
         IntStream.range(0, lines.size())

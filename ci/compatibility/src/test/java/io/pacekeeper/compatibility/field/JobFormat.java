@@ -7,7 +7,6 @@ import io.pacekeeper.jobs.engine.Completion;
 import io.pacekeeper.jobs.status.JobLedger;
 import io.pacekeeper.jobs.status.JobStatus;
 import io.pacekeeper.jobs.status.LedgerText;
-import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.store.json.JsonWriter;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,8 +38,8 @@ record JobFormat() implements Format<JobFormat.Job> {
 
   @Override
   public Job read(ObjectNode stored) {
-    Map<String, String> values = JsonReader.of(stored).texts("values");
-    List<String> ledger = JsonReader.of(stored).textArray("ledger");
+    Map<String, String> values = Trees.reader(stored).texts("values");
+    List<String> ledger = Trees.reader(stored).textArray("ledger");
     JobStatus status = JobStatus.of(values).orElseThrow();
     return new Job(
         status,
@@ -61,7 +60,8 @@ record JobFormat() implements Format<JobFormat.Job> {
     values.values().removeIf(String::isEmpty); // As in the store.
     List<String> ledger = new ArrayList<>(LedgerText.lines(read.ledger()));
     ledger.add((String) Internals.callOn(read.bookkeeping(), "line"));
-    return JsonWriter.empty().texts("values", values).textArray("ledger", ledger).node();
+    return Trees.editable(
+        JsonWriter.empty().texts("values", values).textArray("ledger", ledger).node());
   }
 
   @Override

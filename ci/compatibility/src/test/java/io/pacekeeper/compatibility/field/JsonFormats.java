@@ -12,7 +12,6 @@ import io.pacekeeper.runtime.SavedInput;
 import io.pacekeeper.store.backup.Backup;
 import io.pacekeeper.store.backup.BackupFile;
 import io.pacekeeper.store.json.DocumentFormat;
-import io.pacekeeper.store.json.JsonReader;
 import io.pacekeeper.store.json.SavedInputFormat;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -27,24 +26,24 @@ final class JsonFormats {
   record Documents(Kind kind) implements Format<Document> {
     @Override
     public Document read(ObjectNode stored) {
-      return DocumentFormat.read(kind, JsonReader.of(stored));
+      return DocumentFormat.read(kind, Trees.reader(stored));
     }
 
     @Override
     public ObjectNode write(Document read) {
-      return DocumentFormat.parse(DocumentFormat.bytes(DocumentFormat.write(read)));
+      return Trees.editable(DocumentFormat.write(read));
     }
   }
 
   record Inputs() implements Format<SavedInput> {
     @Override
     public SavedInput read(ObjectNode stored) throws IOException {
-      return SavedInputFormat.read(new ByteArrayInputStream(DocumentFormat.bytes(stored)));
+      return SavedInputFormat.read(new ByteArrayInputStream(Trees.bytes(stored)));
     }
 
     @Override
     public ObjectNode write(SavedInput read) {
-      return DocumentFormat.parse(SavedInputFormat.write(read));
+      return Trees.parse(SavedInputFormat.write(read));
     }
   }
 
@@ -62,7 +61,7 @@ final class JsonFormats {
                 .writeValueAsString(stored);
         signed.put(CHECKSUM, Hashing.sha256().hashString(sorted, UTF_8).toString());
       }
-      Backup read = BackupFile.read(Files.write(file, DocumentFormat.bytes(signed)));
+      Backup read = BackupFile.read(Files.write(file, Trees.bytes(signed)));
       return new Backup(
           read.cluster(),
           read.takenAt(),
@@ -76,7 +75,7 @@ final class JsonFormats {
     @Override
     public ObjectNode write(Backup read) throws IOException {
       BackupFile.write(file, read);
-      return DocumentFormat.parse(Files.readAllBytes(file));
+      return Trees.parse(Files.readAllBytes(file));
     }
   }
 }

@@ -3,7 +3,6 @@ package io.pacekeeper.compatibility.field;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.core.document.DocumentKey.Kind;
-import io.pacekeeper.store.json.DocumentFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -30,7 +29,7 @@ record Sample(String origin, String name, ObjectNode stored) {
 
   private static List<Sample> in(String origin, InputStream file) throws IOException {
     try (file) {
-      return DocumentFormat.parse(file.readAllBytes()).properties().stream()
+      return Trees.parse(file.readAllBytes()).properties().stream()
           .map(one -> new Sample(origin, one.getKey(), (ObjectNode) one.getValue()))
           .toList();
     }

@@ -389,6 +389,92 @@ class RollbackHistoriesTest {
     }
   }
 
+  private void wipe() {
+    cluster.restore(new SimulatedStore.Backup(List.of(), 0), true);
+  }
+
+  private void createWith(int nodes, long seed, boolean peers) {
+    create(SimulationOptions.USUAL.with(nodes, SimulationOptions.USUAL.resources()), seed, peers);
+  }
+
+  /** Asserts that the hold, which has just begun, is the only one. */
+  private void servesAfterOneHold() {
+    cluster.runFor(ofSeconds(2)); // A node that knows of a longer lease marks the loss again.
+    StoreRollback mark = term().restored();
+    assertThat(cluster.runUntil(mark.hold().plusSeconds(3), () -> term().hold().isZero())).isTrue();
+    servesWithin(80);
+    cluster.runFor(ofSeconds(20));
+    assertThat(term().restored().term()).as("the last mark").isEqualTo(mark.term());
+  }
+
+  @Test
+  void aWipeWaitsForNodesThatRunOnPromises() {
+    createWith(4, 1, false);
+    List<SimulatedNode> away = cluster.nodes().subList(0, 2);
+    away.forEach(node -> cluster.peers().turnOn(node.name(), LIMIT));
+    away.forEach(SimulatedNode::start);
+    cluster.runFor(ofSeconds(5));
+    cluster.startAll();
+    cluster.runFor(ofSeconds(5));
+
+    away.forEach(node -> cutOff(node, ofSeconds(60)));
+    wipe();
+    cluster.runFor(ofSeconds(20));
+
+    assertThat(away).allMatch(node -> node.process().runsOnPromises());
+    servesWithin(120);
+  }
+
+  @Test
+  void theElectionDoesNotWaitAgainForANodeThatDiedAfterItMarkedAWipe() {
+    createWith(4, 1, false);
+    startAndBackUp();
+    wipe();
+    cluster.runFor(ofSeconds(3));
+    String writer = term().node();
+
+    // The node joins again within milliseconds, so its traces are removed afterwards.
+    cluster.node(writer).kill();
+    cluster.store().readAll().stream()
+        .map(Stored::key)
+        .filter(key -> key.node().equals(writer))
+        .forEach(cluster.store()::delete);
+
+    cluster.runFor(term().hold().plusSeconds(3));
+    assertThat(ClusterView.of(cluster.store().readAll(), cluster.wall()).status().resources())
+        .isNotEmpty()
+        .allMatch(resource -> resource.active().stream().anyMatch(place -> place.confirmed()));
+  }
+
+  @Test
+  void randomClustersWaitOnceAfterAWipeARestoreOrAPromotion() {
+    for (long seed : Seeds.of(6, 150).stream().toArray()) {
+      createWith(4 + Math.floorMod(seed, 3), seed, seed % 2 == 0);
+      SeededRandom random = cluster.random().fork();
+      new SimulatedJobs(cluster, ids(), ofSeconds(2));
+
+      assertThatCode(
+              () -> {
+                SimulatedStore.Backup backup = startAndBackUp();
+                int loss = random.below(4);
+                if (loss > 0 && random.chance(0.5)) {
+                  cutOff(
+                      random.pick(cluster.nodes()), Duration.ofMillis(random.between(0, 40_000)));
+                }
+                switch (loss) {
+                  case 0 -> cluster.promote(backup);
+                  case 1 -> cluster.restore(backup, true);
+                  default -> wipe();
+                }
+                cluster.runUntil(ofSeconds(10), () -> cluster.stored(DocumentKey.TERM) != null);
+                awaitHold();
+                servesAfterOneHold();
+              })
+          .as("-Dpacekeeper.seed=" + seed)
+          .doesNotThrowAnyException();
+    }
+  }
+
   @Test
   void aRunMayBeginJustAfterTheStoreHasLostItsRecord() {
     recover(17988863850084L);
