@@ -19,7 +19,7 @@ jobs:
       volumes:
         - /tmp
     # Above the limit of .ci/run, so that it can name the step that hangs, and the logs are kept.
-    timeout-minutes: 90
+    timeout-minutes: 135
     env:
       LANG: C.UTF-8
     steps:
