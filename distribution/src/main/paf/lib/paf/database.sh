@@ -56,13 +56,26 @@ recover() {
   esac
 }
 
+# Succeeds if a timeline has a record at or after a position such as 1/A0.
+has_record() { # TIMELINE_IN_HEX POSITION
+  local size at name segments=()
+  size=$(control 'Bytes per WAL segment') at=$(bytes "$2")
+  # Without these names, pg_waldump reads the header of any segment, and fails if that one is still empty.
+  # A record may reach into the second.
+  for at in "$at" $((at + size)); do
+    printf -v name %s%08X%08X "$1" $((at >> 32)) $((at % (1 << 32) / size))
+    [ -e "$data/pg_wal/$name" ] || break
+    segments+=("$name")
+  done
+  ((${#segments[@]} > 0)) && "$bin/pg_waldump" -p "$data/pg_wal" -s "$2" -n 1 "${segments[@]}" &>/dev/null
+}
+
 # Raises timeline to the newest one that has a record in the log. The control file learns of one only at its first checkpoint.
 find_newest_timeline() {
   local file hex
   for file in "$data"/pg_wal/*.history; do
     hex=${file: -16:8}
-    if [ -e "$file" ] && ((0x$hex > timeline)) && compgen -G "$data/pg_wal/$hex????????????????" >/dev/null &&
-      "$bin/pg_waldump" -p "$data/pg_wal" -t $((0x$hex)) -s "$(tail -1 "$file" | cut -f2)" -n 1 &>/dev/null; then
+    if [ -e "$file" ] && ((0x$hex > timeline)) && has_record "$hex" "$(tail -1 "$file" | cut -f2)"; then
       timeline=$((0x$hex))
     fi
   done
