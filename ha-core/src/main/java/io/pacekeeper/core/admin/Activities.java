@@ -3,7 +3,9 @@ package io.pacekeeper.core.admin;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
+import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
+import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Role;
@@ -16,6 +18,7 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
+import io.pacekeeper.core.whatif.PlayedDecision;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where resources are active. The numbered instances of a clone count for their resource. */
@@ -34,25 +38,28 @@ public final class Activities {
 
   /** Returns where a resource is or could be active. */
   public static List<Activity> of(ClusterView view, String resource) {
-    return view.observed().activitiesOf(resource).values().stream().flatMap(List::stream).toList();
+    return instances(view, resource).flatMap(status -> status.active().stream()).toList();
+  }
+
+  private static Stream<ResourceStatus> instances(ClusterView view, String resource) {
+    return view.status().resources().stream()
+        .filter(status -> InstanceName.isOf(status.id(), resource));
   }
 
   /** Returns the resources that are or could be active on these nodes. */
   static List<String> on(ClusterView view, Collection<String> nodes) {
-    return view.observed().activities().entrySet().stream()
-        .filter(one -> one.getValue().stream().anyMatch(at -> nodes.contains(at.node())))
-        .map(Map.Entry::getKey)
-        .sorted()
-        .map(InstanceName::resource)
+    return view.status().resources().stream()
+        .filter(status -> status.active().stream().anyMatch(at -> nodes.contains(at.node())))
+        .map(status -> InstanceName.resource(status.id()))
         .distinct()
         .toList();
   }
 
   /** Returns a node in maintenance on which one of these resources is active, or null. */
   static @Nullable String nodeInMaintenance(ClusterView view, Collection<String> resources) {
-    return view.cib().nodes().values().stream()
-        .filter(NodeState::maintenance)
-        .map(NodeState::name)
+    return view.status().nodes().stream()
+        .filter(NodeStatus::maintenance)
+        .map(NodeStatus::name)
         .filter(node ->
             resources.stream()
                 .flatMap(id -> of(view, id).stream())
@@ -137,8 +144,8 @@ public final class Activities {
             .map(state -> state.promotion().stage())
             .noneMatch(stage ->
                 stage == Stage.PROMOTING || stage == Stage.DEMOTING || stage == Stage.UNKNOWN)
-        && view.observed().activities().values().stream()
-            .flatMap(List::stream)
+        && view.status().resources().stream()
+            .flatMap(status -> status.active().stream())
             .noneMatch(Activities::isUnderWay)
         && view.forecast().actions().isEmpty();
   }
@@ -147,8 +154,9 @@ public final class Activities {
   static boolean areSettled(ClusterView view, Collection<String> ids) {
     Set<String> names = Set.copyOf(ids);
     return names.isEmpty()
-        || (names.stream()
-                .flatMap(name -> of(view, name).stream())
+        || (view.status().resources().stream()
+                .filter(status -> InstanceName.isOfAny(status.id(), names))
+                .flatMap(status -> status.active().stream())
                 .noneMatch(Activities::isUnderWay)
             && started(view.cib(), names).equals(started(view.atRest(), names)));
   }
@@ -171,7 +179,7 @@ public final class Activities {
    * an outage of the store, it proves nothing that a resource has no place.
    */
   static boolean isSteady(ClusterView view) {
-    ClusterStatus.Dc dc = view.observed().dc();
+    ClusterStatus.Dc dc = view.status().dc();
     return dc != null
         && dc.member()
         && view.cib().nodes().values().stream()
@@ -196,7 +204,7 @@ public final class Activities {
   }
 
   static List<FailedOperation> failures(ClusterView view, String resource) {
-    return view.observed().failures().stream()
+    return view.status().failures().stream()
         .filter(failure -> InstanceName.isOf(failure.resource(), resource))
         .toList();
   }
@@ -205,18 +213,17 @@ public final class Activities {
   static Map<Object, String> progress(ClusterView view, Collection<String> resources) {
     Map<Object, String> lines = new LinkedHashMap<>();
     for (String resource : resources) {
-      for (Map.Entry<String, List<Activity>> instance :
-          view.observed().activitiesOf(resource).entrySet()) {
-        String id = instance.getKey();
-        for (Activity activity : instance.getValue()) {
+      for (ResourceStatus status : instances(view, resource).toList()) {
+        for (Activity activity : status.active()) {
           boolean hasRole = activity.phase() == Phase.STARTED && activity.role() != Role.STARTED;
           String state = hasRole ? word(activity.role()) : word(activity.phase());
           // A change of the role passes through several tokens, which are no news.
           lines.put(
               hasRole
-                  ? List.of(id, activity.node(), state, Optional.ofNullable(activity.since()))
-                  : List.of(id, activity),
-              "%s: %s on %s".formatted(id, state, activity.node()));
+                  ? List.of(
+                      status.id(), activity.node(), state, Optional.ofNullable(activity.since()))
+                  : List.of(status.id(), activity),
+              "%s: %s on %s".formatted(status.id(), state, activity.node()));
         }
       }
       lines.putAll(lines(failures(view, resource)));
@@ -250,7 +257,8 @@ public final class Activities {
     // if the service is disabled or banned.
     SortedMap<String, NodeState> nodes = new TreeMap<>(view.cib().nodes());
     nodes.put(target.name(), MovedAvoidances.retried(target, members));
-    NodeState later = view.atRest(view.cib().withNodes(nodes)).nodes().get(target.name());
+    NodeState later =
+        PlayedDecision.atRest(view.cib().withNodes(nodes), view.now()).nodes().get(target.name());
     return later != null
         && members.stream()
             .allMatch(id -> later.resource(id).phase() == ResourceState.Phase.STARTED);

@@ -2,6 +2,7 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.Phase;
+import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.Role;
 import java.util.Comparator;
 import java.util.List;
@@ -30,9 +31,12 @@ record Whereabouts(List<Place> places) {
     }
   }
 
-  static Whereabouts of(List<Activity> active) {
+  static Whereabouts of(ResourceStatus resource) {
     return new Whereabouts(
-        active.stream().map(Place::of).sorted(Comparator.comparing(Place::node)).toList());
+        resource.active().stream()
+            .map(Place::of)
+            .sorted(Comparator.comparing(Place::node))
+            .toList());
   }
 
   String text() {

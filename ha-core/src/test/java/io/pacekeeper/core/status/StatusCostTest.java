@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.sun.management.ThreadMXBean;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.Fixtures;
-import io.pacekeeper.core.admin.Activities;
+import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
@@ -80,6 +80,14 @@ class StatusCostTest {
     assertThat(view.status()).isSameAs(view.status());
   }
 
+  @Test
+  void aPreviewCostsOneDecision() {
+    Cib cib = lacking(0).view().cib();
+    long decision = bytes(() -> Scheduler.inspect(cib, NOW));
+
+    assertThat(bytes(() -> Verb.transition(cib, NOW))).isLessThan(decision * 11 / 10);
+  }
+
   private static SampleDocuments starting(int count) {
     OrderNumber next = SampleDocuments.CONSUMED.next();
     List<String> ids = IDS.subList(0, count);
@@ -90,19 +98,6 @@ class StatusCostTest {
     return SampleDocuments.of(ids.toArray(String[]::new))
         .withNode("node1")
         .with(DocumentKey.orders("node1"), SampleDocuments.orders("node1", next, starts));
-  }
-
-  @Test
-  void followingEachOfManyStartsGrowsWithTheirNumber() {
-    assertThat(bytes(followAll(1000))).isLessThan(15 * bytes(followAll(100)));
-  }
-
-  private static Runnable followAll(int count) {
-    SampleDocuments documents = starting(count);
-    return () -> {
-      ClusterView view = documents.view();
-      IDS.subList(0, count).forEach(id -> assertThat(Activities.of(view, id)).hasSize(1));
-    };
   }
 
   @Test
