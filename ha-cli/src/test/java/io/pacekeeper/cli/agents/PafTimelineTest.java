@@ -52,7 +52,7 @@ class PafTimelineTest {
 
   private void assertTimeline(int expected) throws IOException {
     String check =
-        "%s\ndata=data bin='%s'\n[ \"$(own_timeline)\" = %d ]"
+        "%s\ndata=data bin='%s'\n[ \"$(own_timeline)\" = %s ]"
             .formatted(Files.readString(SCRIPT), programs, expected);
     assertThatNoException().isThrownBy(() -> server.shell(check));
   }
