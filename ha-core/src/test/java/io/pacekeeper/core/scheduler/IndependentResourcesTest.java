@@ -72,6 +72,24 @@ class IndependentResourcesTest {
   }
 
   @Test
+  void randomClustersWithRunningShardsGetTheDecisionOfTheEngine() {
+    int resting = 0;
+    for (int seed = 0; seed < CLUSTERS; seed++) {
+      List<String> lines = RandomCluster.withShards(seed);
+      Cib cib = cib(lines);
+
+      assertThat(Scheduler.schedule(cib, Scenario.NOW))
+          .as("seed %d: %s", seed, lines)
+          .isEqualTo(Scheduler.inspect(cib, Scenario.NOW).transition());
+      Decision decision = new Search(Scenario.NOW, false).decide(cib).decision();
+      resting += decision.working().resourceById("r3s:0") == null ? 1 : 0;
+    }
+    assertThat(resting)
+        .as("the clusters whose shards take the fast path")
+        .isBetween(CLUSTERS / 10, CLUSTERS * 9 / 10);
+  }
+
+  @Test
   void aServiceCountsForItsNodeFromTheTurnOfItsFirstJob() {
     Cib cib =
         cib(

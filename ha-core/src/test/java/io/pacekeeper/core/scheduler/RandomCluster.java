@@ -47,6 +47,40 @@ final class RandomCluster {
     return cluster.lines;
   }
 
+  /** Draws a cluster with shards, which mostly run and are evenly spread. */
+  static List<String> withShards(long seed) {
+    RandomCluster cluster = new RandomCluster(seed);
+    cluster.draw();
+    if (cluster.oneIn(3)) {
+      cluster.addEverything();
+      cluster.addTies();
+    }
+    cluster.addShards("r3s");
+    if (cluster.oneIn(2)) {
+      cluster.addShards("r0s");
+    }
+    return cluster.lines;
+  }
+
+  private void addShards(String id) {
+    int count = 1 + random.nextInt(7);
+    lines.add(
+        "resource %s shards=%d".formatted(id, count)
+            + (oneIn(3) ? " stickiness=" + oneOf("0", "100", "INFINITY", "-5") : "")
+            + (oneIn(4) ? " priority=" + (random.nextInt(7) - 3) : "")
+            + (oneIn(12) ? oneOf(" stopped", " unmanaged", " maintenance") : ""));
+    // Now and then, a shard is missing, or one is left over from another release.
+    int running = count + (oneIn(8) ? random.nextInt(3) - 1 : 0);
+    int first = oneIn(12) ? 1 : 0;
+    for (int shard = first; shard < first + running && !alive.isEmpty(); shard++) {
+      String node = alive.get(oneIn(12) ? 0 : shard % alive.size());
+      String state = oneIn(25) ? oneOf("starting", "stopping", "unknown") : "started";
+      lines.add(
+          "state %s:%d %s %s%s"
+              .formatted(id, shard, node, state, oneIn(4) ? drawFailure("restart", false) : ""));
+    }
+  }
+
   private void addTies() {
     List<String> earlier = new ArrayList<>();
     List<String> ties = new ArrayList<>();

@@ -9,6 +9,7 @@ import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.cib.NodeState.Membership;
+import io.pacekeeper.core.constraint.Edge;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -227,9 +228,26 @@ final class OscillationDetector {
             .anyMatch(step -> decided.isVoluntary(step) && !comesToRest(step, decisionIndex));
   }
 
-  /** Shards move only towards even counts, unless they compete with others for room. */
+  /**
+   * Shards move only towards even counts, unless they compete with others for room. A sticky
+   * service or group that nothing else is tied to moves only to its best node, whose score depends
+   * on no other resource.
+   */
   private static boolean comesToRest(Step step, DecisionIndex decisionIndex) {
     ResourceDefinition definition = decisionIndex.resources.get(step.resource());
+    if (definition.cloning() == null) {
+      return !decisionIndex.options.placement().countsCapacity()
+          && Objects.requireNonNullElse(
+                  decisionIndex.groupOf(step.resource()), List.of(step.resource()))
+              .stream()
+              .map(decisionIndex.resources::get)
+              .allMatch(one ->
+                  one.stickiness() > 0
+                      && decisionIndex
+                          .graph
+                          .ties(one.id(), Edge.class)
+                          .allMatch(edge -> edge.origin() == Edge.Origin.GROUP));
+    }
     return definition.isSharded()
         && (definition.needs().utilization().isEmpty()
             || !decisionIndex.options.placement().countsCapacity());

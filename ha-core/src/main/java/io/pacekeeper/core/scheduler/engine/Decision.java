@@ -222,6 +222,9 @@ public final class Decision {
 
   private void read(int r, IndependentResources independent) {
     order.add(r);
+    independent
+        .shards(r)
+        .forEach(shard -> assigned.get(r).add(new Assigned(shard.name(), shard.node(), false)));
     int node = independent.node(r);
     if (node != DecisionIndex.NOWHERE) {
       String id = decisionIndex.resources.get(r).id();

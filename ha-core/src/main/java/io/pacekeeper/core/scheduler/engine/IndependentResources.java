@@ -1,5 +1,6 @@
 package io.pacekeeper.core.scheduler.engine;
 
+import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
@@ -16,8 +17,12 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * A fast path that places simple resources without the policy engine. A resource is simple if no
@@ -80,7 +85,7 @@ final class IndependentResources {
       ResourceDefinition one = decisionIndex.resources.get(r);
       String service = one.handling().service();
       if (!decisionIndex.graph.isTied(one.id())) {
-        chosen.set(r, isSimple(r, kept));
+        chosen.set(r, one.isSharded() ? shardsRest(r) : isSimple(r, kept));
       } else if (service != null && decisionIndex.resource(service) >= 0) {
         withJobs.set(decisionIndex.resource(service));
       }
@@ -95,9 +100,49 @@ final class IndependentResources {
   }
 
   private boolean isSimple(int r, KeptStickiness kept) {
-    return ShortcutTerms.allow(decisionIndex.resources.get(r))
+    return decisionIndex.resources.get(r).cloning() == null
+        && ShortcutTerms.allow(decisionIndex.resources.get(r))
         && !kept.concerns(r)
         && needsNoStop(r);
+  }
+
+  /** Returns whether all shards of a service run, are spread evenly, and have no reason to move. */
+  private boolean shardsRest(int r) {
+    ResourceDefinition one = decisionIndex.resources.get(r);
+    ResourceStatus known = reported.of(r);
+    ClonePolicy cloning = one.cloning();
+    if (cloning == null
+        || known.active().size() != cloning.max()
+        || !cloning.equals(ClonePolicy.shards(cloning.max(), cloning.from()))
+        || !ShortcutTerms.allow(one)
+        || !ShortcutTerms.allow(known)
+        || !one.locations().isEmpty()
+        || known.hold() != null
+        || !known.unclean().isEmpty()
+        || !reported.pins().isEmpty()
+        || !decisionIndex.shards.stopped().isEmpty()
+        || !decisionIndex.shards.locations().isEmpty()) {
+      return false;
+    }
+    int[] counts = new int[scores.length];
+    Set<String> names = new HashSet<>();
+    for (ResourceStatus.Place place : known.active()) {
+      if (place.phase() != Phase.STARTED || !canRun(r, place.node()) || !names.add(place.name())) {
+        return false;
+      }
+      counts[place.node()]++;
+    }
+    IntSummaryStatistics spread =
+        IntStream.range(0, counts.length)
+            .filter(n -> canRun(r, n))
+            .map(n -> counts[n])
+            .summaryStatistics();
+    return spread.getMax() - spread.getMin() <= 1;
+  }
+
+  /** Returns the shards of a chosen resource, or nothing if it has none. */
+  List<ResourceStatus.Place> shards(int r) {
+    return decisionIndex.resources.get(r).isSharded() ? reported.of(r).active() : List.of();
   }
 
   /**
@@ -227,6 +272,13 @@ final class IndependentResources {
       return;
     }
     placed.set(r);
+    if (decisionIndex.resources.get(r).isSharded()) {
+      places[r] = DecisionIndex.NOWHERE;
+      shards(r).stream()
+          .map(shard -> nodes[shard.node()])
+          .forEach(node -> node.setResourceCount(node.resourceCount() + 1));
+      return;
+    }
     // Place a job's service first, because the engine would do so too.
     Integer service = services.get(r);
     if (service != null) {

@@ -52,6 +52,7 @@ final class ShortcutTerms {
           "priority",
           "stickiness",
           "locations",
+          "cloning",
           // The fast path reads these from the constraint graph.
           "constraints.colocations",
           "constraints.orders",
