@@ -25,6 +25,13 @@ final class CompanionCommand {
           "-XX:TieredStopAtLevel=1",
           "-XX:-UsePerfData",
           "-XX:+ExitOnOutOfMemoryError",
+          // Other JVMs than HotSpot may lack the next three options.
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          // Java would move its class archive to a random address, and so copy all of its pages.
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:ArchiveRelocationMode=0",
+          // Give the memory that the compiler has freed back to the system.
+          "-XX:TrimNativeHeapInterval=5000",
           LaunchMechanism.OPTION,
           // With TLS, Java would warn about Netty in the application's output. Unlike
           // --enable-native-access, these options keep Java's own class archive fully usable.
