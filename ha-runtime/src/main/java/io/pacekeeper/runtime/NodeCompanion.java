@@ -69,6 +69,8 @@ final class NodeCompanion {
       CompanionProcess.requireSupported();
       String layout = ContainerLayout.obstacle();
       launch = launch.withLease(settings.options().lease().length());
+      // A node that requires a companion must know that it works before a service starts.
+      launch = required ? launch : launch.withLateReporter();
       CompanionProcess process =
           new CompanionProcess(
               settings.cluster(),

@@ -30,6 +30,7 @@ public record CompanionLaunch(
   public static final String LOG = "log";
 
   static final String LEASE_MILLIS = "lease.millis";
+  static final String LATE = "late";
   static final String AGENT_NODE = "agents.node";
   static final String AGENT_FOLDER = "agents.folder";
 
@@ -64,6 +65,17 @@ public record CompanionLaunch(
   public CompanionLaunch withLease(Duration lease) {
     SortedMap<String, String> more = new TreeMap<>(settings);
     more.put(LEASE_MILLIS, Long.toString(lease.toMillis()));
+    return new CompanionLaunch(classPath, mainClass, more, changing);
+  }
+
+  /**
+   * Returns a copy whose first companion connects to the store only when the node has started. It
+   * counts as working before it has loaded the store's client. A replacement does not wait, so a
+   * client that cannot be loaded still shows as a missing companion.
+   */
+  public CompanionLaunch withLateReporter() {
+    SortedMap<String, String> more = new TreeMap<>(settings);
+    more.put(LATE, "true");
     return new CompanionLaunch(classPath, mainClass, more, changing);
   }
 

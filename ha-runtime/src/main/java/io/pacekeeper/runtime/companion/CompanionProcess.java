@@ -12,6 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -65,6 +67,9 @@ public final class CompanionProcess implements OuterWatchdog {
 
   /** Guards updates of the newest message for the companion. */
   private final ReentrantLock stateLock = new ReentrantLock();
+
+  /** Whether a companion has been started before. Only the supervisor thread uses it. */
+  private boolean launched;
 
   private volatile Message newest = Message.NOTHING;
   private volatile boolean closing;
@@ -359,7 +364,12 @@ public final class CompanionProcess implements OuterWatchdog {
         Long.toString(jvm.pid()),
         Long.toString(jvm.startTicks()),
         Long.toString(System.nanoTime()));
-    hello.append(PipeProtocol.settings(launch.settings()));
+    SortedMap<String, String> settings = new TreeMap<>(launch.settings());
+    if (launched) {
+      settings.remove(CompanionLaunch.LATE);
+    }
+    launched = true;
+    hello.append(PipeProtocol.settings(settings));
     line(hello, PipeProtocol.BEGIN, Long.toString(timeouts.confirming().toNanos()));
     return hello.toString();
   }

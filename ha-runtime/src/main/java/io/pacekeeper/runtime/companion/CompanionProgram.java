@@ -118,9 +118,15 @@ public final class CompanionProgram {
     CompanionDeadline deadline = new CompanionDeadline(target, timeout);
     try (ProcessLog log = new ProcessLog(target.pid(), settings.get(CompanionLaunch.LOG))) {
       deadline.start(log::logAndClose);
+      long timeoutNanos = timeout;
+      Supplier<DeathReporter> factory =
+          () ->
+              HostCleanup.around(
+                  reporterFactory.apply(settings), settings, log, timeoutNanos, deadline::extend);
       try (DeathReporter reporter =
-          HostCleanup.around(
-              reporterFactory.apply(settings), settings, log, timeout, deadline::extend)) {
+          settings.containsKey(CompanionLaunch.LATE)
+              ? new LateReporter(factory, CompanionProgram::runLater)
+              : factory.get()) {
         reporter.open(log);
         Supplier<String> throttling = watchCpuLimit(settings.get(CompanionLaunch.LEASE_MILLIS));
         System.out.println(PipeProtocol.READY);
@@ -129,6 +135,18 @@ public final class CompanionProgram {
             .watch(feed);
       }
     }
+  }
+
+  private static void runLater(Duration delay, Runnable task) {
+    DelayedTask.start(
+        delay,
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException | Error e) {
+            fail(e);
+          }
+        });
   }
 
   /**

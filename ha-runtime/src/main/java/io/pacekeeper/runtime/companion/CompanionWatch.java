@@ -210,6 +210,7 @@ public final class CompanionWatch {
               Long.parseLong(words[2]),
               words[3].equals(PipeProtocol.ARMED));
       reason = PipeProtocol.text(words[5]);
+      reporter.follow(watched);
     }
     answers.accept(PipeProtocol.ACK + " " + messageNumber);
   }

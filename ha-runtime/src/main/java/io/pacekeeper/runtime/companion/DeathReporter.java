@@ -60,6 +60,9 @@ public interface DeathReporter extends AutoCloseable {
   /** Connects to the cluster's store in the background, so that a later report is fast. */
   void open(Log log);
 
+  /** Tells whether the node has joined, and whether it runs a service. Must not block. */
+  default void follow(OuterWatchdog.Watched watched) {}
+
   /**
    * Updates a setting, such as a password, that has changed since the companion started. Must not
    * block.

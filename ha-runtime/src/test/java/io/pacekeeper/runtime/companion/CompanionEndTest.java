@@ -84,6 +84,29 @@ class CompanionEndTest {
     assertThat(folder.resolve("tmp")).isEmptyDirectory();
   }
 
+  @Test
+  void aCrashBeforeTheStoreIsOpenedIsReported() throws Exception {
+    Process jvm = start("works", System.getProperty("java.class.path"));
+    ProcessHandle companion = companion(jvm, 1);
+
+    jvm.destroyForcibly();
+
+    await().atMost(TIMEOUT).until(() -> isGone(companion));
+    assertThat(log()).contains("the death of i1 is reported");
+  }
+
+  @Test
+  void aClientThatCannotBeLoadedEndsTheCompanionAndNoSuccessorCountsAsWorking() throws Exception {
+    start("cannot be loaded", System.getProperty("java.class.path"));
+
+    await().atMost(TIMEOUT).until(() -> count("lost") >= 3);
+    assertThat(count("guarded")).isLessThanOrEqualTo(1);
+  }
+
+  private long count(String line) throws IOException {
+    return Files.readAllLines(folder.resolve("out")).stream().filter(line::equals).count();
+  }
+
   private Process start(String report, String classPath) throws IOException {
     Process jvm =
         new ProcessBuilder(
@@ -106,11 +129,7 @@ class CompanionEndTest {
 
   /** Waits until the JVM has started {@code count} companions, and returns the latest companion. */
   private ProcessHandle companion(Process jvm, int count) {
-    await()
-        .atMost(TIMEOUT)
-        .until(() ->
-            Files.readAllLines(folder.resolve("out")).stream().filter("guarded"::equals).count()
-                == count);
+    await().atMost(TIMEOUT).until(() -> count("guarded") == count);
     ProcessHandle companion = jvm.children().findFirst().orElseThrow();
     started.add(companion);
     return companion;
@@ -140,9 +159,10 @@ class CompanionEndTest {
               "shop",
               "node1",
               new CompanionLaunch(
-                  List.of(args[1].split(File.pathSeparator)),
-                  Reporter.class.getName(),
-                  new TreeMap<>(Map.of("report", args[0], CompanionLaunch.LOG, args[2]))),
+                      List.of(args[1].split(File.pathSeparator)),
+                      Reporter.class.getName(),
+                      new TreeMap<>(Map.of("report", args[0], CompanionLaunch.LOG, args[2])))
+                  .withLateReporter(),
               new CompanionProcess.Timeouts(TIMEOUT, TIMEOUT, CONFIRMING),
               new Jvm());
       companion.watch(new OuterWatchdog.Watched("i1", 0, false));
@@ -156,11 +176,22 @@ class CompanionEndTest {
     }
 
     @Override
+    public void lost() {
+      System.out.println("lost");
+    }
+
+    @Override
     public void doesNotGuard() {}
   }
 
   /** The reporter and main class of the companion that the test's JVM starts. */
   record Reporter(@Nullable String report) implements DeathReporter {
+    Reporter {
+      if ("cannot be loaded".equals(report)) {
+        throw new NoClassDefFoundError("Client");
+      }
+    }
+
     public static void main(String[] args) {
       CompanionProgram.run(settings -> new Reporter(settings.get("report")));
     }
