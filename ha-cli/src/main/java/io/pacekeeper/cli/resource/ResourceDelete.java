@@ -112,7 +112,7 @@ final class ResourceDelete implements Callable<Integer> {
     stopped.replaceAll(
         (id, one) -> ids.contains(id) ? Overrides.apply(one, "target-role", "Stopped") : one);
     Map<String, Held> held =
-        Scheduler.inspect(view.cib().withResources(stopped), view.status().lastUpdated()).held();
+        Scheduler.held(view.cib().withResources(stopped), view.now());
     for (String id : ids) {
       Held hold = held.get(id);
       if (hold != null && !hold.unsure() && !isEnded(view, id)) {

@@ -3,9 +3,7 @@ package io.pacekeeper.core.admin;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
-import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
-import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.Role;
@@ -18,7 +16,6 @@ import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
-import io.pacekeeper.core.whatif.PlayedDecision;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -29,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Where resources are active. The numbered instances of a clone count for their resource. */
@@ -38,28 +34,25 @@ public final class Activities {
 
   /** Returns where a resource is or could be active. */
   public static List<Activity> of(ClusterView view, String resource) {
-    return instances(view, resource).flatMap(status -> status.active().stream()).toList();
-  }
-
-  private static Stream<ResourceStatus> instances(ClusterView view, String resource) {
-    return view.status().resources().stream()
-        .filter(status -> InstanceName.isOf(status.id(), resource));
+    return view.observed().activitiesOf(resource).values().stream().flatMap(List::stream).toList();
   }
 
   /** Returns the resources that are or could be active on these nodes. */
   static List<String> on(ClusterView view, Collection<String> nodes) {
-    return view.status().resources().stream()
-        .filter(status -> status.active().stream().anyMatch(at -> nodes.contains(at.node())))
-        .map(status -> InstanceName.resource(status.id()))
+    return view.observed().activities().entrySet().stream()
+        .filter(one -> one.getValue().stream().anyMatch(at -> nodes.contains(at.node())))
+        .map(Map.Entry::getKey)
+        .sorted()
+        .map(InstanceName::resource)
         .distinct()
         .toList();
   }
 
   /** Returns a node in maintenance on which one of these resources is active, or null. */
   static @Nullable String nodeInMaintenance(ClusterView view, Collection<String> resources) {
-    return view.status().nodes().stream()
-        .filter(NodeStatus::maintenance)
-        .map(NodeStatus::name)
+    return view.cib().nodes().values().stream()
+        .filter(NodeState::maintenance)
+        .map(NodeState::name)
         .filter(node ->
             resources.stream()
                 .flatMap(id -> of(view, id).stream())
@@ -144,8 +137,8 @@ public final class Activities {
             .map(state -> state.promotion().stage())
             .noneMatch(stage ->
                 stage == Stage.PROMOTING || stage == Stage.DEMOTING || stage == Stage.UNKNOWN)
-        && view.status().resources().stream()
-            .flatMap(status -> status.active().stream())
+        && view.observed().activities().values().stream()
+            .flatMap(List::stream)
             .noneMatch(Activities::isUnderWay)
         && view.forecast().actions().isEmpty();
   }
@@ -154,9 +147,8 @@ public final class Activities {
   static boolean areSettled(ClusterView view, Collection<String> ids) {
     Set<String> names = Set.copyOf(ids);
     return names.isEmpty()
-        || (view.status().resources().stream()
-                .filter(status -> InstanceName.isOfAny(status.id(), names))
-                .flatMap(status -> status.active().stream())
+        || (names.stream()
+                .flatMap(name -> of(view, name).stream())
                 .noneMatch(Activities::isUnderWay)
             && started(view.cib(), names).equals(started(view.atRest(), names)));
   }
@@ -179,7 +171,7 @@ public final class Activities {
    * an outage of the store, it proves nothing that a resource has no place.
    */
   static boolean isSteady(ClusterView view) {
-    ClusterStatus.Dc dc = view.status().dc();
+    ClusterStatus.Dc dc = view.observed().dc();
     return dc != null
         && dc.member()
         && view.cib().nodes().values().stream()
@@ -204,7 +196,7 @@ public final class Activities {
   }
 
   static List<FailedOperation> failures(ClusterView view, String resource) {
-    return view.status().failures().stream()
+    return view.observed().failures().stream()
         .filter(failure -> InstanceName.isOf(failure.resource(), resource))
         .toList();
   }
@@ -213,17 +205,18 @@ public final class Activities {
   static Map<Object, String> progress(ClusterView view, Collection<String> resources) {
     Map<Object, String> lines = new LinkedHashMap<>();
     for (String resource : resources) {
-      for (ResourceStatus status : instances(view, resource).toList()) {
-        for (Activity activity : status.active()) {
+      for (Map.Entry<String, List<Activity>> instance :
+          view.observed().activitiesOf(resource).entrySet()) {
+        String id = instance.getKey();
+        for (Activity activity : instance.getValue()) {
           boolean hasRole = activity.phase() == Phase.STARTED && activity.role() != Role.STARTED;
           String state = hasRole ? word(activity.role()) : word(activity.phase());
           // A change of the role passes through several tokens, which are no news.
           lines.put(
               hasRole
-                  ? List.of(
-                      status.id(), activity.node(), state, Optional.ofNullable(activity.since()))
-                  : List.of(status.id(), activity),
-              "%s: %s on %s".formatted(status.id(), state, activity.node()));
+                  ? List.of(id, activity.node(), state, Optional.ofNullable(activity.since()))
+                  : List.of(id, activity),
+              "%s: %s on %s".formatted(id, state, activity.node()));
         }
       }
       lines.putAll(lines(failures(view, resource)));
@@ -257,8 +250,7 @@ public final class Activities {
     // if the service is disabled or banned.
     SortedMap<String, NodeState> nodes = new TreeMap<>(view.cib().nodes());
     nodes.put(target.name(), MovedAvoidances.retried(target, members));
-    NodeState later =
-        PlayedDecision.atRest(view.cib().withNodes(nodes), view.now()).nodes().get(target.name());
+    NodeState later = view.atRest(view.cib().withNodes(nodes)).nodes().get(target.name());
     return later != null
         && members.stream()
             .allMatch(id -> later.resource(id).phase() == ResourceState.Phase.STARTED);

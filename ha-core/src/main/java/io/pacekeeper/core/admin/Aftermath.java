@@ -1,17 +1,15 @@
 package io.pacekeeper.core.admin;
 
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
-import io.pacekeeper.api.ClusterStatus.Membership;
-import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
-import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.internal.RunWatch;
+import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Ending;
 import io.pacekeeper.core.document.Failure;
+import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.protocol.InstanceName;
@@ -25,7 +23,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -50,6 +47,7 @@ public final class Aftermath {
           .thenComparing(Comparator.naturalOrder());
 
   private final ClusterView before;
+  private final List<Member> members;
   private ClusterView now;
   private final Set<String> subjects = new HashSet<>();
 
@@ -59,6 +57,8 @@ public final class Aftermath {
   /** Kept from view to view, because a node that restarts replaces its report. */
   private final SortedMap<String, FailedStop> halts = new TreeMap<>();
 
+  private record Member(String name, String incarnation) {}
+
   private record FailedStop(String resource, String reason) {}
 
   private record InterruptedRun(String job, RunWatch.Interruption run) {}
@@ -66,6 +66,7 @@ public final class Aftermath {
   /** Begins with the cluster as it was before the change. */
   public Aftermath(ClusterView before) {
     this.before = before;
+    this.members = members(before);
     this.now = before;
   }
 
@@ -76,17 +77,14 @@ public final class Aftermath {
 
   /** Notes that a step has reached its goal in the last view. */
   public void reached(Goal.Subjects awaited) {
-    now.status().resources().stream()
-        .filter(one -> InstanceName.isOfAny(one.id(), awaited.located()))
-        .forEach(one -> told.put(one.id(), Whereabouts.of(one)));
+    instances(awaited.located()).forEach(id -> told.put(id, Whereabouts.of(active(now, id))));
   }
 
   /** Takes in a newer view. */
   public void see(ClusterView view) {
     now = view;
-    for (NodeStatus node : members()) {
-      Stored stored = ClusterLookup.stored(view, DocumentKey.report(node.name()));
-      ReportDocument report = stored == null ? null : stored.as(ReportDocument.class);
+    for (Member node : members) {
+      ReportDocument report = report(view, node.name());
       if (report != null && report.incarnation().equals(node.incarnation())) {
         report
             .resources()
@@ -105,15 +103,26 @@ public final class Aftermath {
     return now;
   }
 
-  private List<NodeStatus> members() {
-    return before.status().nodes().stream()
-        .filter(node -> node.membership() == Membership.ONLINE)
-        .toList();
+  private static @Nullable ReportDocument report(ClusterView view, String node) {
+    Stored stored = ClusterLookup.stored(view, DocumentKey.report(node));
+    return stored == null ? null : stored.as(ReportDocument.class);
+  }
+
+  private static List<Member> members(ClusterView view) {
+    List<Member> online = new ArrayList<>();
+    for (NodeState node : view.cib().nodes().values()) {
+      Stored stored = ClusterLookup.stored(view, DocumentKey.member(node.name()));
+      MemberDocument member = stored == null ? null : stored.as(MemberDocument.class);
+      if (member != null && node.membership() == NodeState.Membership.ONLINE) {
+        online.add(new Member(node.name(), member.incarnation()));
+      }
+    }
+    return online;
   }
 
   /** Returns whether all that the change has touched is where it is going to stay. */
   public boolean isSettled() {
-    return Activities.areSettled(now, touched().map(ResourceStatus::id).toList());
+    return Activities.areSettled(now, touched());
   }
 
   /** Returns the jobs that have stopped. Their checkpoints tell whether a run was interrupted. */
@@ -144,18 +153,19 @@ public final class Aftermath {
 
   /** Returns the resources that have run before, and have stopped since on some node. */
   private Stream<String> interrupted() {
-    Map<String, ResourceStatus> current = byId(now);
-    return before.status().resources().stream()
-        .filter(old -> !ended(old, current.get(old.id())).isEmpty())
-        .map(ResourceStatus::id);
+    return before.observed().activities().keySet().stream().filter(id -> !ended(id).isEmpty());
   }
 
-  private static List<Activity> ended(ResourceStatus old, @Nullable ResourceStatus current) {
-    List<Activity> left = current == null ? List.of() : current.active();
-    return old.active().stream()
+  private List<Activity> ended(String id) {
+    List<Activity> left = active(now, id);
+    return active(before, id).stream()
         .filter(Activities::isStarted)
         .filter(at -> left.stream().noneMatch(other -> goesOn(at, other)))
         .toList();
+  }
+
+  private static List<Activity> active(ClusterView view, String id) {
+    return view.observed().activities().getOrDefault(id, List.of());
   }
 
   /** A change of the role gives a new token to an instance that keeps running. */
@@ -167,50 +177,63 @@ public final class Aftermath {
             || (old.since() != null && old.since().equals(current.since())));
   }
 
-  private Stream<ResourceStatus> touched() {
-    Map<String, ResourceStatus> old = byId(before);
-    return now.status().resources().stream()
-        .filter(one -> {
-          ResourceStatus was = old.get(one.id());
-          return InstanceName.isOfAny(one.id(), subjects)
-              || (was != null
-                  && was.active().stream().anyMatch(Activities::isStarted)
-                  && (!ended(was, one).isEmpty()
-                      || !Whereabouts.of(was).equals(Whereabouts.of(one))));
+  private Set<String> touched() {
+    Set<String> touched = instances(subjects);
+    before
+        .observed()
+        .activities()
+        .forEach((id, was) -> {
+          List<Activity> current = active(now, id);
+          if (!was.equals(current)
+              && was.stream().anyMatch(Activities::isStarted)
+              && (!ended(id).isEmpty() || !Whereabouts.of(was).equals(Whereabouts.of(current)))) {
+            touched.add(id);
+          }
         });
+    touched.removeIf(id ->
+        !now.cib().resources().containsKey(InstanceName.resource(id)) && active(now, id).isEmpty());
+    return touched;
+  }
+
+  /** Returns the instances of resources or shards that have been active or have failed. */
+  private Set<String> instances(Collection<String> names) {
+    Set<String> ids = new HashSet<>();
+    for (String name : names) {
+      Set<String> found = new HashSet<>(now.observed().activitiesOf(name).keySet());
+      found.addAll(before.observed().activitiesOf(name).keySet());
+      Activities.failures(now, name).forEach(failure -> found.add(failure.resource()));
+      ids.addAll(found.isEmpty() ? Set.of(name) : found);
+    }
+    return ids;
   }
 
   private SortedMap<String, Whereabouts> places(Ending ending) {
-    Map<String, ResourceStatus> old = byId(before);
     Set<String> failed =
-        Sets.difference(Set.copyOf(now.status().failures()), Set.copyOf(before.status().failures()))
+        Sets.difference(
+                Set.copyOf(now.observed().failures()), Set.copyOf(before.observed().failures()))
             .stream()
             .map(FailedOperation::resource)
             .collect(Collectors.toSet());
     SortedMap<String, Whereabouts> places = new TreeMap<>(SHARDS_LAST);
-    touched()
-        .forEach(one -> {
-          ResourceStatus was = old.get(one.id());
-          Whereabouts earlier = was == null ? null : Whereabouts.of(was);
-          Whereabouts current = Whereabouts.of(one);
-          // After a failure it is news that something runs where it did.
-          boolean known =
-              ending == Ending.DONE
-                  ? current.equals(told.getOrDefault(one.id(), earlier))
-                  : current.places().isEmpty() && current.equals(earlier);
-          if (!known || (current.places().isEmpty() && failed.contains(one.id()))) {
-            places.put(one.id(), current);
-          }
-        });
+    for (String id : touched()) {
+      Whereabouts earlier = Whereabouts.of(active(before, id));
+      Whereabouts current = Whereabouts.of(active(now, id));
+      // After a failure it is news that something runs where it did.
+      boolean known =
+          ending == Ending.DONE
+              ? current.equals(told.getOrDefault(id, earlier))
+              : current.places().isEmpty() && current.equals(earlier);
+      if (!known || (current.places().isEmpty() && failed.contains(id))) {
+        places.put(id, current);
+      }
+    }
     return places;
   }
 
   private List<InterruptedRun> interruptedRuns(RunWatch.Provider runs) {
-    Map<String, ResourceStatus> old = byId(before);
-    Map<String, ResourceStatus> current = byId(now);
     List<InterruptedRun> found = new ArrayList<>();
     for (String job : stoppedJobs().stream().sorted().toList()) {
-      for (Activity at : ended(Objects.requireNonNull(old.get(job)), current.get(job))) {
+      for (Activity at : ended(job)) {
         JobRuns.saved(now, job)
             .map(saved -> runs.interruption(saved, at.node(), at.since()))
             .ifPresent(run -> found.add(new InterruptedRun(job, run)));
@@ -222,22 +245,18 @@ public final class Aftermath {
   /** A JVM may be halted before its report is stored, and then shows only as lost. */
   private List<String> losses() {
     List<String> lines = new ArrayList<>();
-    for (NodeStatus node : members()) {
+    for (Member node : members) {
       FailedStop stop = halts.get(node.name());
       if (stop != null) {
         lines.add(
             "the JVM of %s was halted, because the stop of %s failed: %s"
                 .formatted(node.name(), stop.resource(), stop.reason()));
-      } else if (now.status().fencing().stream()
+      } else if (now.observed().fencing().stream()
           .anyMatch(fenced -> fenced.incarnation().equals(node.incarnation()))) {
         lines.add(node.name() + " was lost meanwhile: its JVM was halted, killed or cut off");
       }
     }
     return lines;
-  }
-
-  private static Map<String, ResourceStatus> byId(ClusterView view) {
-    return Maps.uniqueIndex(view.status().resources(), ResourceStatus::id);
   }
 
   private static String placesText(SortedMap<String, Whereabouts> places) {

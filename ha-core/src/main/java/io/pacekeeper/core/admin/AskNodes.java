@@ -1,7 +1,5 @@
 package io.pacekeeper.core.admin;
 
-import io.pacekeeper.api.ClusterStatus.Membership;
-import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.Phase;
 import io.pacekeeper.api.Durations;
 import io.pacekeeper.api.HaException;
@@ -120,7 +118,7 @@ public record AskNodes(
     SortedMap<String, NodeState> nodes = new TreeMap<>(view.cib().nodes());
     nodes.replaceAll(
         (name, state) -> online.contains(name) ? withoutFailures(state, resources) : state);
-    return Verb.transition(view.cib().withNodes(nodes), view.now());
+    return Verb.transition(view, view.cib().withNodes(nodes));
   }
 
   private static NodeState withoutFailures(NodeState node, List<String> resources) {
@@ -160,9 +158,9 @@ public record AskNodes(
       ClusterLookup.requireNode(view, node);
     }
     List<String> online =
-        view.status().nodes().stream()
-            .filter(status -> status.membership() == Membership.ONLINE)
-            .map(NodeStatus::name)
+        view.cib().nodes().values().stream()
+            .filter(state -> state.membership() == NodeState.Membership.ONLINE)
+            .map(NodeState::name)
             .filter(name -> node == null || node.equals(name))
             .toList();
     if (online.isEmpty()) {

@@ -79,7 +79,7 @@ public final class ClusterLookup {
   }
 
   static @Nullable Stored stored(ClusterView view, DocumentKey key) {
-    return view.stored().stream().filter(one -> one.key().equals(key)).findFirst().orElse(null);
+    return view.stored(key);
   }
 
   /** Returns a document, or null if it is absent or unreadable. */

@@ -1,7 +1,6 @@
 package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
-import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.api.TargetRole;
@@ -12,7 +11,6 @@ import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.Claim;
 import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.protocol.GroupName;
-import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -246,7 +245,7 @@ public record EndClaims(
   /** Says so if failed starts, its own or those of what it needs, leave a resource no node. */
   private Optional<String> whyNoNode(ClusterView before, ClusterView view, String resource) {
     List<FailedOperation> starts =
-        view.status().failures().stream()
+        view.observed().failures().stream()
             .filter(failure -> failure.operation() == Operation.START)
             .toList();
     if (starts.isEmpty()
@@ -254,21 +253,22 @@ public record EndClaims(
         || !Activities.isSteady(view)) {
       return Optional.empty();
     }
-    for (ResourceStatus one : view.status().resources()) {
-      if (!InstanceName.isOf(one.id(), resource) || !one.active().isEmpty()) {
-        continue;
-      }
-      String own = Activities.failedStart(view, one.id());
+    // A shard can be without a node while the other shards run.
+    Set<String> down = new TreeSet<>(Set.of(resource));
+    Activities.failures(view, resource).forEach(failure -> down.add(failure.resource()));
+    down.removeIf(id -> !Activities.isStopped(view, id));
+    for (String id : down) {
+      String own = Activities.failedStart(view, id);
       boolean hopeless =
           own.isEmpty()
-              ? !before.status().failures().containsAll(starts)
+              ? !before.observed().failures().containsAll(starts)
                   && Activities.isStopped(view, resource)
                   && Activities.isAtRest(view)
-              : Activities.areSettled(view, List.of(one.id()));
+              : Activities.areSettled(view, List.of(id));
       if (hopeless) {
         return Optional.of(
             "%s is enabled, but cannot run on any node now%s; to see why, run pk resource explain %1$s"
-                .formatted(one.id(), own));
+                .formatted(id, own));
       }
     }
     return Optional.empty();

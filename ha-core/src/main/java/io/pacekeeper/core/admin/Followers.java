@@ -39,7 +39,7 @@ record Followers(List<String> ids, String node, Set<FailedOperation> known) {
             .filter(id -> hasOnePlace(before, id) && !Activities.isStopped(before, id))
             .filter(id -> !Activities.areOnlyOn(before, List.of(id), node))
             .toList();
-    return new Followers(ids, node, Set.copyOf(before.status().failures()));
+    return new Followers(ids, node, Set.copyOf(before.observed().failures()));
   }
 
   /** The instances of a clone do not move. */

@@ -88,7 +88,7 @@ public record Goal(
   public static Goal rest(Duration timeout) {
     return new Goal(
         timeout,
-        view -> Activities.lines(view.status().failures()),
+        view -> Activities.lines(view.observed().failures()),
         Activities::isAtRest,
         view ->
             "the cluster is still busy after %s; the change stays in force; see pk status"

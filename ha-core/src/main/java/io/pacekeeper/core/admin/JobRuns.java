@@ -1,5 +1,6 @@
 package io.pacekeeper.core.admin;
 
+import com.google.common.collect.Sets;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.admin.SavedCheckpoints;
 import io.pacekeeper.api.internal.JobRecord;
@@ -17,10 +18,8 @@ public final class JobRuns {
 
   /** Returns the jobs that a verb would stop, even if they are in a run. */
   public static Set<String> stoppedBy(Verb verb, ClusterView view, Requester caller) {
-    Set<String> jobs = new TreeSet<>();
-    view.status().resources().stream()
-        .filter(one -> !one.active().isEmpty() && isJob(view, one.id()))
-        .forEach(one -> jobs.add(one.id()));
+    Set<String> jobs =
+        new TreeSet<>(Sets.filter(view.observed().activities().keySet(), id -> isJob(view, id)));
     if (!jobs.isEmpty()) {
       jobs.retainAll(StopEffects.forced(view, Edits.after(view, verb.plan(view, caller).writes())));
     }

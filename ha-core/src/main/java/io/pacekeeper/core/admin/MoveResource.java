@@ -1,5 +1,6 @@
 package io.pacekeeper.core.admin;
 
+import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.ChangeNote;
 import io.pacekeeper.core.document.ResourceLocation;
 import io.pacekeeper.core.scheduler.explain.ScoreWords;
@@ -94,8 +95,8 @@ public record MoveResource(
    */
   @Override
   public List<String> preview(ClusterView view, Requester caller) {
-    ClusterView after = Edits.after(view, plan(view, caller).writes());
-    return ClusterSimulation.firstTransition(after.cib(), view.now(), ScoreWords.PREVIEW_OF_MOVE);
+    Cib after = Edits.after(view, plan(view, caller).writes()).cib();
+    return ClusterSimulation.lines(after, view.inspect(after, ScoreWords.PREVIEW_OF_MOVE));
   }
 
   private static boolean isLeaving(ClusterView view, String id, String node) {

@@ -7,7 +7,6 @@ import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.status.ClusterView;
 import java.time.Duration;
@@ -119,7 +118,7 @@ public record Plan(
       return false;
     }
     return (operation != Operation.MONITOR && goal.needs().test(resource))
-        || Scheduler.schedule(Edits.after(view, writes).cib(), view.now()).actions().stream()
+        || Edits.after(view, writes).transition().actions().stream()
             .anyMatch(any ->
                 any instanceof Transition.ResourceAction action
                     && !action.activates()

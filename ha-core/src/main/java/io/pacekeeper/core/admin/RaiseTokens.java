@@ -8,6 +8,7 @@ import io.pacekeeper.core.document.TermDocument;
 import io.pacekeeper.core.document.Transaction;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -72,12 +73,13 @@ public record RaiseTokens(String cluster, @Nullable OrderNumber above, boolean s
 
   private static Plan smaller(ClusterView view, OrderNumber base) {
     String active =
-        view.status().resources().stream()
-            .flatMap(resource ->
-                resource.active().stream()
-                    .filter(place -> place.confirmed() && place.fencingToken() <= base.token())
-                    .map(place -> resource.id() + " on " + place.node()))
-            .collect(Collectors.joining(", "));
+        new TreeMap<>(view.observed().activities())
+            .entrySet().stream()
+                .flatMap(resource ->
+                    resource.getValue().stream()
+                        .filter(place -> place.confirmed() && place.fencingToken() <= base.token())
+                        .map(place -> resource.getKey() + " on " + place.node()))
+                .collect(Collectors.joining(", "));
     return active.isEmpty()
         ? Plan.saying()
         : Plan.saying(

@@ -74,8 +74,8 @@ record Relocation(
   /** Notes the move as done, unless a failure meanwhile would take the resources away again. */
   private Plan finish(ClusterView before, ClusterView view, Requester caller) {
     Plan done = remove(view, caller, StoredText.DONE, List.of());
-    List<FailedOperation> failures = new ArrayList<>(view.status().failures());
-    failures.removeAll(before.status().failures());
+    List<FailedOperation> failures = new ArrayList<>(view.observed().failures());
+    failures.removeAll(before.observed().failures());
     failures.removeIf(failure -> !failure.node().equals(node()));
     if (!failures.isEmpty()
         && !node().equals(Edits.after(view, done.writes()).forecast().nodeOf(moving.get(0)))) {
@@ -116,7 +116,7 @@ record Relocation(
 
   private Goal arrival(
       ClusterView before, Duration timeout, String whatStays, Predicate<ClusterView> followed) {
-    Set<FailedOperation> known = Set.copyOf(before.status().failures());
+    Set<FailedOperation> known = Set.copyOf(before.observed().failures());
     return Goal.of(
             Stream.concat(moving.stream(), followers.ids().stream()).toList(),
             timeout,

@@ -1,14 +1,11 @@
 package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.Operation;
-import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.Scheduler;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.whatif.PlayedDecision;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,9 +17,9 @@ final class StopEffects {
 
   /** Throws if others would stop, move or be demoted, which they would not do anyway. */
   static void requireNone(ClusterView view, ClusterView disabled, Collection<String> resources) {
-    Set<String> others = stops(disabled.cib(), view.now(), action -> true);
+    Set<String> others = stops(disabled, action -> true);
     others.removeAll(resources);
-    others.removeAll(stops(view.cib(), view.now(), action -> true));
+    others.removeAll(stops(view, action -> true));
     if (!others.isEmpty()) {
       throw Refusals.nothingChanged(
           "%s would stop or move, too; to disable %s all the same, leave out --safe"
@@ -32,14 +29,14 @@ final class StopEffects {
 
   /** Returns what a change would stop or demote without waiting until it is idle. */
   static Set<String> forced(ClusterView view, ClusterView changed) {
-    Set<String> stopped = stops(changed.cib(), view.now(), action -> !action.whenIdle());
-    stopped.removeAll(stops(view.cib(), view.now(), action -> !action.whenIdle()));
+    Set<String> stopped = stops(changed, action -> !action.whenIdle());
+    stopped.removeAll(stops(view, action -> !action.whenIdle()));
     return stopped;
   }
 
-  private static Set<String> stops(Cib cib, Instant now, Predicate<ResourceAction> which) {
+  private static Set<String> stops(ClusterView view, Predicate<ResourceAction> which) {
     Set<String> stopped = new TreeSet<>();
-    for (PlayedDecision step : PlayedDecision.sequence(cib, now, Scheduler::schedule)) {
+    for (PlayedDecision step : view.play(view.cib())) {
       for (Transition.Action action : step.transition().actions()) {
         if (action instanceof ResourceAction it
             && which.test(it)

@@ -4,7 +4,6 @@ import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.scheduler.explain.ScoreWords;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.whatif.ClusterSimulation;
-import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
@@ -48,7 +47,7 @@ public interface Verb {
    * simulate}. Writes nothing.
    */
   default List<String> preview(ClusterView view, Requester caller) {
-    return transition(Edits.after(view, plan(view, caller).writes()).cib(), view.now());
+    return transition(view, Edits.after(view, plan(view, caller).writes()).cib());
   }
 
   /** Returns a last step that only reports. */
@@ -69,7 +68,7 @@ public interface Verb {
    * is the reason for an action, the line says that the node "would then have" that score, because
    * the previewed change has not been made yet.
    */
-  static List<String> transition(Cib cib, Instant now) {
-    return ClusterSimulation.firstTransition(cib, now, ScoreWords.PREVIEW);
+  static List<String> transition(ClusterView view, Cib changed) {
+    return ClusterSimulation.lines(changed, view.inspect(changed, ScoreWords.PREVIEW));
   }
 }

@@ -2,7 +2,6 @@ package io.pacekeeper.core.admin;
 
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.Phase;
-import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.Role;
 import java.util.Comparator;
 import java.util.List;
@@ -31,12 +30,9 @@ record Whereabouts(List<Place> places) {
     }
   }
 
-  static Whereabouts of(ResourceStatus resource) {
+  static Whereabouts of(List<Activity> active) {
     return new Whereabouts(
-        resource.active().stream()
-            .map(Place::of)
-            .sorted(Comparator.comparing(Place::node))
-            .toList());
+        active.stream().map(Place::of).sorted(Comparator.comparing(Place::node)).toList());
   }
 
   String text() {

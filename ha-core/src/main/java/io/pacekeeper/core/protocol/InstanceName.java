@@ -21,6 +21,11 @@ public final class InstanceName {
     return resource + SEPARATOR + instance;
   }
 
+  /** Returns a string that sorts after a resource's id and the names of all its instances. */
+  public static String afterInstancesOf(String resource) {
+    return resource + (char) (SEPARATOR + 1);
+  }
+
   /** Returns the id of the resource that this is, or is an instance of. */
   public static String resource(String name) {
     int separator = name.indexOf(SEPARATOR);

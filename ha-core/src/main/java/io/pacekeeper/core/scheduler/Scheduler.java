@@ -81,16 +81,19 @@ public final class Scheduler {
 
   /** Returns the transition, the scores, and what is left undone and why. */
   public static Inspection inspect(Cib cib, Instant now) {
-    return inspect(cib, now, ScoreWords.PRESENT);
-  }
-
-  /** Inspects a decision, and chooses the words for a move to a node with a higher score. */
-  public static Inspection inspect(Cib cib, Instant now, ScoreWords words) {
     Search search = new Search(now, true);
     SchedulingResult decided = search.decide(cib);
-    DecisionIndex decisionIndex = decided.decisionIndex();
-    ReportedResources reported = decided.reported();
-    Decision decision = decided.decision();
+    return inspection(decided, transition(cib, decided, search, now, ScoreWords.PRESENT));
+  }
+
+  /** Returns the resources that the cluster leaves alone, by name. That needs no decision. */
+  public static SortedMap<String, Held> held(Cib cib, Instant now) {
+    DecisionIndex index = DecisionIndex.of(cib);
+    return held(index, ReportedResources.of(index, now, Pins.of(cib.restless())));
+  }
+
+  private static SortedMap<String, Held> held(
+      DecisionIndex decisionIndex, ReportedResources reported) {
     SortedMap<String, Held> held = new TreeMap<>();
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       Hold hold = reported.of(r).hold();
@@ -100,6 +103,12 @@ public final class Scheduler {
             new Held(hold.reason(), hold.unsure()));
       }
     }
+    return held;
+  }
+
+  static Inspection inspection(SchedulingResult decided, Transition transition) {
+    DecisionIndex decisionIndex = decided.decisionIndex();
+    Decision decision = decided.decision();
     Set<Step> begun = decided.steps();
     List<Withheld> withheld = new ArrayList<>();
     for (Step step : decision.steps()) {
@@ -109,7 +118,7 @@ public final class Scheduler {
       }
     }
     return new Inspection(
-        transition(cib, decided, search, now, words), held, withheld, decision.scores());
+        transition, held(decisionIndex, decided.reported()), withheld, decision.scores());
   }
 
   /**
@@ -164,7 +173,7 @@ public final class Scheduler {
     return bans;
   }
 
-  private static Transition transition(
+  static Transition transition(
       Cib cib, SchedulingResult decided, Search search, Instant now, ScoreWords words) {
     DecisionIndex decisionIndex = decided.decisionIndex();
     NodeStatus nodes = decided.nodes();

@@ -2,6 +2,7 @@ package io.pacekeeper.core.status;
 
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.core.cib.Cib;
@@ -26,9 +27,11 @@ import io.pacekeeper.core.node.NodeReading;
 import io.pacekeeper.core.node.SparedResources;
 import io.pacekeeper.core.protocol.GroupName;
 import io.pacekeeper.core.protocol.InstanceName;
-import io.pacekeeper.core.scheduler.Scheduler;
+import io.pacekeeper.core.scheduler.Inspection;
+import io.pacekeeper.core.scheduler.RecentDecisions;
 import io.pacekeeper.core.scheduler.Transition;
 import io.pacekeeper.core.scheduler.explain.Findings;
+import io.pacekeeper.core.scheduler.explain.ScoreWords;
 import io.pacekeeper.core.whatif.PlayedDecision;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -52,26 +55,63 @@ public final class ClusterView {
   private final Cib cib;
   private final Instant now;
   private final DocumentSet documents;
+  private final EffectiveResources effective;
+  private final Observations observed;
 
-  /** Made on demand, because a preview or a move looks at several views only to decide them. */
+  /** Shared with the views that are derived from this one. */
+  private final RecentDecisions decisions;
+
+  /** Made on demand, because it takes several decisions, and commands do not need it. */
   private final Supplier<Shown> shown;
 
-  // Cached, because a command's checks ask one view several times, and each decision is costly.
-  private final Supplier<Forecast> forecast;
-  private final Supplier<Cib> atRest;
+  private final Supplier<Forecast> forecast = Suppliers.memoize(() -> forecast(cib()));
+  private final Supplier<Cib> atRest = Suppliers.memoize(() -> atRest(cib()));
 
   private record Shown(ClusterStatus status, @Nullable Instant nextWarning) {}
 
   private ClusterView(
-      String stack, Cib cib, Instant now, DocumentSet documents, Supplier<Shown> shown) {
+      String stack,
+      Collection<Stored> stored,
+      LeaseTimes times,
+      Instant now,
+      @Nullable ClusterView earlier) {
+    LeaseAges ages = new LeaseAges(stored, times);
     this.stack = stack;
-    this.cib = cib;
     this.now = now;
-    this.documents = documents;
-    this.shown = Suppliers.memoize(shown);
-    Supplier<Transition> transition = Suppliers.memoize(() -> Scheduler.schedule(cib, now));
-    this.forecast = Suppliers.memoize(() -> Forecast.of(transition.get()));
-    this.atRest = Suppliers.memoize(() -> PlayedDecision.atRest(transition.get(), cib, now));
+    this.documents = new DocumentSet(ages.withoutLostMembers(stored));
+    this.decisions = earlier == null ? new RecentDecisions() : earlier.decisions;
+    this.effective =
+        earlier != null && earlier.hasResourcesOf(config(), directives(), now)
+            ? earlier.effective
+            : EffectiveResources.of(config(), directives(), now);
+    ConfigDocument read = documents.get(DocumentKey.CONFIG, ConfigDocument.class);
+    SortedMap<String, NodeReading> nodes = new TreeMap<>();
+    SortedMap<String, NodeFacts> facts = new TreeMap<>();
+    for (String node : documents.nodes()) {
+      NodeReading reading =
+          NodeReading.of(
+              documents, node, read, effective.definitions().keySet(), EarlierReadings.NONE);
+      nodes.put(node, reading);
+      facts.put(node, reading.facts());
+    }
+    this.cib = CibAssembly.assemble(effective, facts, now);
+    this.observed = new Observations(documents, nodes, cib, now);
+    this.shown =
+        Suppliers.memoize(() ->
+            show(
+                stack,
+                new StatusAssembly(
+                    documents, ages, config(), effective, nodes, cib, now, observed)));
+  }
+
+  /** Returns whether this view's resources also hold for these documents at a later time. */
+  private boolean hasResourcesOf(
+      ConfigDocument config, DirectivesDocument directives, Instant later) {
+    Instant end = effective.nextEnd();
+    return !later.isBefore(now)
+        && (end == null || later.isBefore(end))
+        && directives.equals(directives())
+        && config.equals(config());
   }
 
   /** Creates the view of a cluster in ZooKeeper. See {@link #of(String, Collection, Instant)}. */
@@ -96,28 +136,12 @@ public final class ClusterView {
    */
   public static ClusterView of(
       String stack, Collection<Stored> documents, LeaseTimes times, Instant now) {
-    LeaseAges ages = new LeaseAges(documents, times);
-    DocumentSet set = new DocumentSet(ages.withoutLostMembers(documents));
-    ConfigDocument read = set.get(DocumentKey.CONFIG, ConfigDocument.class);
-    ConfigDocument config = read == null ? ConfigDocument.EMPTY : read;
-    DirectivesDocument wanted = set.get(DocumentKey.DIRECTIVES, DirectivesDocument.class);
-    EffectiveResources effective =
-        EffectiveResources.of(config, wanted == null ? DirectivesDocument.EMPTY : wanted, now);
-    SortedMap<String, NodeReading> nodes = new TreeMap<>();
-    SortedMap<String, NodeFacts> facts = new TreeMap<>();
-    for (String node : set.nodes()) {
-      NodeReading reading =
-          NodeReading.of(set, node, read, effective.definitions().keySet(), EarlierReadings.NONE);
-      nodes.put(node, reading);
-      facts.put(node, reading.facts());
-    }
-    Cib cib = CibAssembly.assemble(effective, facts, now);
-    return new ClusterView(
-        stack,
-        cib,
-        now,
-        set,
-        () -> show(stack, new StatusAssembly(set, ages, config, effective, nodes, cib, now)));
+    return new ClusterView(stack, documents, times, now, /* earlier= */ null);
+  }
+
+  /** Returns the view of a later read of the cluster. It reuses what has not changed since. */
+  public ClusterView followedBy(Collection<Stored> read, Instant later) {
+    return new ClusterView(stack, read, LeaseTimes.NONE, later, this);
   }
 
   private static Shown show(String stack, StatusAssembly assembly) {
@@ -155,6 +179,11 @@ public final class ClusterView {
     return config == null ? ConfigDocument.EMPTY : config;
   }
 
+  private DirectivesDocument directives() {
+    DirectivesDocument read = documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class);
+    return read == null ? DirectivesDocument.EMPTY : read;
+  }
+
   /** Returns what to do instead if a name is that of a fencing device and no resource, or null. */
   public @Nullable String mistakenDevice(String name) {
     if (config().applications().values().stream()
@@ -176,6 +205,11 @@ public final class ClusterView {
     return shown.get().status();
   }
 
+  /** Returns what is active and what has failed, which costs much less than the status. */
+  public Observations observed() {
+    return observed;
+  }
+
   /** Returns a member's coverage as in the status, without computing the rest of that. */
   public ClusterStatus.@Nullable Coverage coverage(String node, MemberDocument member) {
     return NodeCoverage.of(node, member, documents);
@@ -194,6 +228,11 @@ public final class ClusterView {
   /** Returns all documents, with their versions. */
   public List<Stored> stored() {
     return List.copyOf(documents.all());
+  }
+
+  /** Returns a document with its version, or null if it does not exist. */
+  public @Nullable Stored stored(DocumentKey key) {
+    return documents.get(key);
   }
 
   DocumentSet documents() {
@@ -218,14 +257,39 @@ public final class ClusterView {
     return documents.get(key, type);
   }
 
+  /** Returns the scheduler's next decision. */
+  public Transition transition() {
+    return decisions.schedule(cib, now);
+  }
+
   /** Returns what the scheduler would do now. */
   public Forecast forecast() {
     return forecast.get();
   }
 
+  /** Returns what the scheduler would do in another state of this cluster. */
+  public Forecast forecast(Cib supposed) {
+    return Forecast.of(decisions.schedule(supposed, now));
+  }
+
   /** Returns the cluster after the scheduler has done all that it would do. */
   public Cib atRest() {
     return atRest.get();
+  }
+
+  /** Returns where the cluster would come to rest from another state. */
+  public Cib atRest(Cib supposed) {
+    return Iterables.getLast(play(supposed)).played().cib();
+  }
+
+  /** Returns the decisions that would follow in another state of this cluster. */
+  public Iterable<PlayedDecision> play(Cib supposed) {
+    return PlayedDecision.sequence(supposed, now, decisions::schedule);
+  }
+
+  /** Returns the next decision in another state of this cluster, without its scores. */
+  public Inspection inspect(Cib supposed, ScoreWords words) {
+    return decisions.inspect(supposed, now, words);
   }
 
   /** Returns the view of the same cluster with one document changed. */
@@ -250,7 +314,7 @@ public final class ClusterView {
                 before.created(),
                 changed,
                 null));
-    return of(stack, all, now);
+    return followedBy(all, now);
   }
 
   /**

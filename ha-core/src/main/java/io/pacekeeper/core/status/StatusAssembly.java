@@ -3,15 +3,11 @@ package io.pacekeeper.core.status;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.Change;
-import io.pacekeeper.api.ClusterStatus.Dc;
-import io.pacekeeper.api.ClusterStatus.FailedOperation;
-import io.pacekeeper.api.ClusterStatus.FencingEvent;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
 import io.pacekeeper.api.ClusterStatus.ResourceStatus;
 import io.pacekeeper.api.MultipleActive;
 import io.pacekeeper.api.OnFail;
 import io.pacekeeper.api.ResourceDefinition;
-import io.pacekeeper.api.Role;
 import io.pacekeeper.api.TargetRole;
 import io.pacekeeper.api.internal.StoredText;
 import io.pacekeeper.api.status.Warning.Kind;
@@ -31,13 +27,9 @@ import io.pacekeeper.core.document.ConfigDocument;
 import io.pacekeeper.core.document.DirectivesDocument;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.Failure;
-import io.pacekeeper.core.document.FencingDocument;
-import io.pacekeeper.core.document.HistoryDocument;
 import io.pacekeeper.core.document.HostDocument;
-import io.pacekeeper.core.document.MemberDocument;
 import io.pacekeeper.core.document.NodeDocument;
 import io.pacekeeper.core.document.Problem;
-import io.pacekeeper.core.document.PromotionState;
 import io.pacekeeper.core.document.ReportDocument;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.document.ResourceState.Phase;
@@ -48,10 +40,8 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.scheduler.facts.ReportedResources;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -72,12 +62,9 @@ record StatusAssembly(
     Cib cib,
     Instant now,
     DirectivesDocument directives,
-    ActivationReasons reasons,
+    Observations observed,
     IdleResources idle,
     Map<String, ResourceDefinition> byId) {
-  private static final Comparator<Activity> CONFIRMED_FIRST =
-      Comparator.comparing(activity -> !activity.confirmed());
-
   StatusAssembly(
       DocumentSet documents,
       LeaseAges ages,
@@ -85,7 +72,8 @@ record StatusAssembly(
       EffectiveResources effective,
       SortedMap<String, NodeReading> nodes,
       Cib cib,
-      Instant now) {
+      Instant now,
+      Observations observed) {
     this(
         documents,
         ages,
@@ -95,7 +83,7 @@ record StatusAssembly(
         cib,
         now,
         orEmpty(documents.get(DocumentKey.DIRECTIVES, DirectivesDocument.class)),
-        ActivationReasons.of(documents.get(DocumentKey.HISTORY, HistoryDocument.class)),
+        observed,
         IdleResources.of(cib, config, documents),
         new HashMap<>(effective.definitions()));
   }
@@ -106,7 +94,7 @@ record StatusAssembly(
 
   ClusterStatus assemble(
       String stack, Progress progress, StandbyWarnings standbys, List<LostRuns.Run> lostRuns) {
-    Map<String, List<Activity>> active = activities();
+    Map<String, List<Activity>> active = observed.activities();
     JobsInRollout inRollout = JobsInRollout.of(cib, documents, active);
     WantedInstances wanted =
         new WantedInstances(
@@ -131,7 +119,7 @@ record StatusAssembly(
     MaintenanceWarning.addTo(warnings, config, directives, cib);
     return new ClusterStatus(
         stack,
-        dc(),
+        observed.dc(),
         now,
         lastChange(),
         effective.definitions().size(),
@@ -140,8 +128,8 @@ record StatusAssembly(
         config.options().stopAllResources(),
         cib.nodes().values().stream().map(this::node).toList(),
         resources(active, wanted),
-        failures(),
-        fencing(),
+        observed.failures(),
+        observed.fencing(),
         warnings.texts(),
         causes.explain(wanted.counts(), id -> wanted.idleBecause(id) != null),
         warnings.all(),
@@ -161,21 +149,6 @@ record StatusAssembly(
       dropped.values().removeIf(List::isEmpty);
     }
     return dropped;
-  }
-
-  private @Nullable Dc dc() {
-    TermDocument term = documents.get(DocumentKey.TERM, TermDocument.class);
-    if (term == null || !term.hold().isZero()) {
-      return null;
-    }
-    MemberDocument member = documents.get(DocumentKey.member(term.node()), MemberDocument.class);
-    boolean present = member != null && member.incarnation().equals(term.incarnation());
-    return new Dc(
-        term.node(),
-        term.incarnation(),
-        term.term(),
-        member == null || !present ? null : member.version(),
-        present);
   }
 
   /** Returns the latest change by an administrator or operator. */
@@ -201,38 +174,12 @@ record StatusAssembly(
 
   private @Nullable String standbyBy(NodeState node) {
     for (Map.Entry<String, ResourceState> entry : node.resources().entrySet()) {
-      Failure failure = failureThatCounts(entry.getKey(), entry.getValue());
+      Failure failure = observed.failureThatCounts(entry.getKey(), entry.getValue());
       if (failure != null && failure.onFail() == OnFail.STANDBY) {
         return entry.getKey();
       }
     }
     return null;
-  }
-
-  private @Nullable Failure failureThatCounts(String resource, ResourceState state) {
-    ResourceDefinition definition = definition(resource);
-    return definition != null && FailureTimeout.isExpired(definition, state, now)
-        ? null
-        : state.failure();
-  }
-
-  /** Returns where each resource or numbered instance is, or could be, active. */
-  private Map<String, List<Activity>> activities() {
-    Map<String, List<Activity>> active = new HashMap<>();
-    for (NodeState node : cib.nodes().values()) {
-      NodeReading reading = nodes.get(node.name());
-      Set<String> ordered = reading == null ? Set.of() : reading.unreportedStarts();
-      node.resources()
-          .forEach((id, state) -> {
-            if (state.phase().isPossiblyActive()) {
-              active
-                  .computeIfAbsent(id, r -> new ArrayList<>())
-                  .add(activity(node, id, state, ordered.contains(id)));
-            }
-          });
-    }
-    active.values().forEach(places -> places.sort(CONFIRMED_FIRST));
-    return active;
   }
 
   private List<ResourceStatus> resources(
@@ -296,91 +243,6 @@ record StatusAssembly(
 
   private @Nullable ResourceDefinition definition(String name) {
     return byId.get(InstanceName.resource(name));
-  }
-
-  private Role role(String name, ResourceState state) {
-    ResourceDefinition definition = definition(name);
-    if (definition == null || !definition.isPromotable()) {
-      return Role.STARTED;
-    }
-    return state.promotion().stage() == PromotionState.Stage.PROMOTED
-        ? Role.PROMOTED
-        : Role.UNPROMOTED;
-  }
-
-  /** Returns the fencing token of an activation, or 0 if it has none. */
-  private long token(String name, ResourceState state) {
-    ResourceDefinition definition = definition(name);
-    if (state.promotion().stage().isPossiblyPromoted()) {
-      return state.promotion().token();
-    }
-    return definition != null && definition.isAnonymousClone() ? 0 : state.token();
-  }
-
-  private Activity activity(NodeState node, String resource, ResourceState state, boolean ordered) {
-    Phase actual = state.outdated() ? Phase.STARTED : state.phase();
-    ClusterStatus.Phase phase =
-        ordered ? ClusterStatus.Phase.STARTING : ClusterStatus.Phase.valueOf(actual.name());
-    Role role = role(resource, state);
-    return new Activity(
-        node.name(),
-        phase,
-        token(resource, state),
-        node.membership() == Membership.ONLINE,
-        phase == ClusterStatus.Phase.STARTING ? null : state.since(),
-        reasons.of(resource, state.token()),
-        role,
-        role == Role.PROMOTED && monitorsOnlyReplicas(resource));
-  }
-
-  private boolean monitorsOnlyReplicas(String name) {
-    ResourceDefinition definition = definition(name);
-    return definition != null
-        && !definition.monitors().isEmpty()
-        && definition.monitorsFor(true).isEmpty();
-  }
-
-  private List<FailedOperation> failures() {
-    List<FailedOperation> failures = new ArrayList<>();
-    for (NodeState node : cib.nodes().values()) {
-      node.resources()
-          .forEach((id, state) -> {
-            Failure failure = failureThatCounts(id, state);
-            if (failure != null) {
-              failures.add(
-                  new FailedOperation(
-                      id,
-                      node.name(),
-                      failure.operation(),
-                      failure.reason(),
-                      failure.at(),
-                      state.failcount(),
-                      ReportedResources.cleanup(id, definition(id)).line()));
-            }
-          });
-    }
-    failures.sort(Comparator.comparing(FailedOperation::resource));
-    return failures;
-  }
-
-  private List<FencingEvent> fencing() {
-    List<FencingEvent> events = new ArrayList<>();
-    for (DocumentKey key : documents.keys(DocumentKey.Kind.FENCING)) {
-      FencingDocument history = documents.get(key, FencingDocument.class);
-      if (history != null) {
-        for (FencingDocument.Confirmation confirmation : history.confirmations()) {
-          events.add(
-              new FencingEvent(
-                  key.node(),
-                  confirmation.incarnation(),
-                  confirmation.means().name().toLowerCase(Locale.ROOT),
-                  confirmation.by(),
-                  confirmation.at()));
-        }
-      }
-    }
-    events.sort(Comparator.comparing(FencingEvent::at).reversed());
-    return events;
   }
 
   /** The status is needed most when the scheduler fails, so it must not fail with it. */

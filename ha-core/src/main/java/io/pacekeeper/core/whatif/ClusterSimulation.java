@@ -5,7 +5,6 @@ import io.pacekeeper.core.policy.report.SimulationText;
 import io.pacekeeper.core.policy.simulate.Change;
 import io.pacekeeper.core.scheduler.Inspection;
 import io.pacekeeper.core.scheduler.Scheduler;
-import io.pacekeeper.core.scheduler.explain.ScoreWords;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,9 +52,9 @@ public record ClusterSimulation(
     return new ClusterSimulation(changed.cib(), first, revised, text.toString(), complete);
   }
 
-  /** Returns the {@link #transition} of an unchanged cluster, without playing it through. */
-  public static List<String> firstTransition(Cib cib, Instant now, ScoreWords words) {
-    return SummaryLines.of(cib, Scheduler.inspect(cib, now, words));
+  /** Returns the actions of a decision about a cluster, in the form of {@link #transition}. */
+  public static List<String> lines(Cib cib, Inspection inspection) {
+    return SummaryLines.of(cib, inspection);
   }
 
   private static List<String> summaryLines(Cib cib, Inspection inspection) {

@@ -49,11 +49,6 @@ public record PlayedDecision(Transition transition, PlayedCib played) {
 
   /** Returns the cluster after the last decision of the live scheduler. */
   public static Cib atRest(Cib cib, Instant now) {
-    return atRest(Scheduler.schedule(cib, now), cib, now);
-  }
-
-  /** Like {@link #atRest(Cib, Instant)}, given the decision about {@code cib} at {@code now}. */
-  public static Cib atRest(Transition first, Cib cib, Instant now) {
-    return Iterables.getLast(beginningWith(first, cib, now)).played().cib();
+    return Iterables.getLast(sequence(cib, now, Scheduler::schedule)).played().cib();
   }
 }

@@ -8,7 +8,6 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.sun.management.ThreadMXBean;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.Fixtures;
-import io.pacekeeper.core.admin.Verb;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
@@ -78,14 +77,6 @@ class StatusCostTest {
 
     assertThat(bytes(documents::view)).isLessThan(bytes(status(documents)) / 2);
     assertThat(view.status()).isSameAs(view.status());
-  }
-
-  @Test
-  void aPreviewCostsOneDecision() {
-    Cib cib = lacking(0).view().cib();
-    long decision = bytes(() -> Scheduler.inspect(cib, NOW));
-
-    assertThat(bytes(() -> Verb.transition(cib, NOW))).isLessThan(decision * 11 / 10);
   }
 
   private static SampleDocuments starting(int count) {

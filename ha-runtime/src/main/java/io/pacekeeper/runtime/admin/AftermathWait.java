@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Reads what a change has left behind, once its {@link Ending} is decided. Nothing that happens
  * here changes that verdict.
  */
-record AftermathWait(StoreConnection store, Requester caller, DeadlockGuard guard) {
+record AftermathWait(ChangeViews views, Waiting waiting, Requester caller, DeadlockGuard guard) {
   /** The limit keeps a slow dependent or a crash loop from delaying the outcome for long. */
   private static final Duration MAX_SETTLING = Duration.ofSeconds(10);
 
@@ -43,7 +43,7 @@ record AftermathWait(StoreConnection store, Requester caller, DeadlockGuard guar
       if (jobs.isEmpty()) {
         return aftermath.lines(ending, null, caller.zone());
       }
-      aftermath.see(store.viewWithCheckpointsOf(jobs));
+      aftermath.see(views.readWithCheckpointsOf(jobs));
       return aftermath.lines(ending, runs(), caller.zone());
     } catch (HaException noStore) {
       return List.of("the cluster cannot be read, so it is not known what was interrupted");
@@ -56,15 +56,15 @@ record AftermathWait(StoreConnection store, Requester caller, DeadlockGuard guar
         guard.operations().current() == null
             ? Collections.min(List.of(MAX_SETTLING, timeLeft))
             : Duration.ZERO;
-    Polling polling = new Polling(store.waiting());
+    Polling polling = new Polling(waiting);
     if (ending != Ending.DONE) {
-      aftermath.see(store.view()); // The last view may be from before an undo.
+      aftermath.see(views.read()); // The last view may be from before an undo.
     }
     try {
       while (polling.elapsed().compareTo(limit) < 0 && !aftermath.isSettled()) {
         ClusterView last = aftermath.lastView();
         polling.pause(() -> guard.check(last, Verb.saying()));
-        aftermath.see(store.view());
+        aftermath.see(views.read());
       }
     } catch (DeadlockGuard.WaitEnded _) {
       // A stop may be waiting for this thread, so report how far things have come.

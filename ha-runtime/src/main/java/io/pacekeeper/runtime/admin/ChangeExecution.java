@@ -38,6 +38,7 @@ public final class ChangeExecution {
   private static final String STAYS = "what was stored stays in force";
 
   private final StoreConnection store;
+  private final ChangeViews views;
   private final Requester caller;
   private final @Nullable Duration confirmationTimeout;
   private final Consumer<String> listener;
@@ -101,9 +102,16 @@ public final class ChangeExecution {
     this.guard = guard;
     this.action = new RecordedAction(store, caller);
     this.store = store;
+    this.views = new ChangeViews(store);
     this.caller = caller;
     this.confirmationTimeout = confirmationTimeout;
     this.listener = listener;
+  }
+
+  /** Reuses the decisions of a view that the caller has just read, such as for a preview. */
+  public ChangeExecution following(ClusterView view) {
+    views.beginWith(view);
+    return this;
   }
 
   /**
@@ -180,7 +188,7 @@ public final class ChangeExecution {
   /** Returns a warning for each run of a job that a verb would interrupt. It changes nothing. */
   public List<String> runWarnings(Verb verb, ClusterView view) {
     Set<String> jobs = JobRuns.stoppedBy(verb, view, caller);
-    return jobs.isEmpty() ? List.of() : JobRuns.warnings(jobs, store.viewWithCheckpointsOf(jobs));
+    return jobs.isEmpty() ? List.of() : JobRuns.warnings(jobs, views.readWithCheckpointsOf(jobs));
   }
 
   /** Returns what the cluster would do after a verb, and which runs that would interrupt. */
@@ -236,7 +244,7 @@ public final class ChangeExecution {
         throw new ChangeRefusedException(Reason.NOT_ALLOWED, refused.reason());
       }
       if (answer instanceof Input.Uncertain) {
-        if (step.plan().isWrittenIn(unsure(reading(verb)))) {
+        if (step.plan().isWrittenIn(unsure(() -> views.readFor(verb)))) {
           return written(step);
         } else if (step.plan().undo() != null) {
           // It may be there under another write, and the next plan would take it for somebody
@@ -256,7 +264,7 @@ public final class ChangeExecution {
   private ClusterView readFor(Verb verb) throws InterruptedException {
     Polling polling = new Polling(store.waiting());
     while (true) {
-      ClusterView view = read(reading(verb));
+      ClusterView view = read(() -> views.readFor(verb));
       // What is not reported yet may be the caller's own operation.
       if (!verb.isEarly(view)
           || guard.operations().current() != null
@@ -265,12 +273,6 @@ public final class ChangeExecution {
       }
       polling.pause(() -> guard.check(view, verb));
     }
-  }
-
-  private Supplier<ClusterView> reading(Verb verb) {
-    return verb.needsCheckpoints()
-        ? store::viewWithCheckpoints
-        : () -> store.viewWithCheckpointsOf(verb.needsCheckpointsOf());
   }
 
   private ClusterView read(Supplier<ClusterView> reading) {
@@ -320,7 +322,7 @@ public final class ChangeExecution {
     }
     for (Polling polling = new Polling(store.waiting()); ; polling.pause(check)) {
       boolean isLast = polling.elapsed().compareTo(goal.timeout()) >= 0;
-      ClusterView view = read(() -> store.viewWithCheckpointsOf(checkpoints));
+      ClusterView view = read(() -> views.readWithCheckpointsOf(checkpoints));
       timeLeft = caller.stepTimeout().minus(polling.elapsed());
       if (aftermath != null) {
         aftermath.see(view);
@@ -353,7 +355,8 @@ public final class ChangeExecution {
   private List<String> lastWords() {
     return aftermath == null || Thread.currentThread().isInterrupted()
         ? List.of()
-        : new AftermathWait(store, caller, guard).lines(aftermath, ending, timeLeft);
+        : new AftermathWait(views, store.waiting(), caller, guard)
+            .lines(aftermath, ending, timeLeft);
   }
 
   /** Adds the rest of the outcome to the message of a change that has not succeeded. */

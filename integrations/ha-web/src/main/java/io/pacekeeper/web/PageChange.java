@@ -45,7 +45,8 @@ final class PageChange {
   private final List<ShownClaim> claims;
   private final Verb verb;
   private final ZoneId zone;
-  private final Supplier<Preview> preview = Suppliers.memoize(this::newPreview);
+  private final Supplier<List<String>> lines = Suppliers.memoize(this::lines);
+  private final Supplier<List<JobLedger.Span>> dropped = Suppliers.memoize(this::dropped);
 
   /**
    * An existing request for a standby, disable or pause (a "claim"), as the page shows it. Times
@@ -127,19 +128,20 @@ final class PageChange {
   }
 
   Preview preview() {
-    return preview.get();
+    return new Preview(
+        lines.get(),
+        digest(),
+        claims,
+        prepare(null, message -> {}).runWarnings(verb, before),
+        verb instanceof EndClaims end ? end.owner() : null,
+        dropped.get());
   }
 
-  private Preview newPreview() {
-    List<String> lines = lines();
-    String owner = verb instanceof EndClaims end ? end.owner() : null;
-    List<JobLedger.Span> dropped = dropped();
+  private String digest() {
     // The command says whose requests end.
     String shown =
-        List.of(lines, claims, verb instanceof EndClaims ? verb : "", dropped).toString();
-    String digest = Hashing.sha256().hashString(shown, StandardCharsets.UTF_8).toString();
-    List<String> warnings = prepare(null, message -> {}).runWarnings(verb, before);
-    return new Preview(lines, digest, claims, warnings, owner, dropped);
+        List.of(lines.get(), claims, verb instanceof EndClaims ? verb : "", dropped.get()).toString();
+    return Hashing.sha256().hashString(shown, StandardCharsets.UTF_8).toString();
   }
 
   private List<String> lines() {
@@ -182,7 +184,7 @@ final class PageChange {
 
   /** Throws if the current preview differs from the one that the user has confirmed. */
   void requireSeen(String digest) {
-    if (!preview().digest().equals(digest)) {
+    if (!digest().equals(digest)) {
       throw new Refusal(HttpServletResponse.SC_PRECONDITION_FAILED, "outdatedPreview");
     }
   }
@@ -196,7 +198,7 @@ final class PageChange {
   ChangeExecution awaiting(Duration timeout, Consumer<String> listener) {
     boolean stays =
         verb instanceof EndClaims end
-            && ((preview().lines().isEmpty() && !end.meetsFailedStart(before))
+            && ((lines.get().isEmpty() && !end.meetsFailedStart(before))
                 || (end.owner() != null
                     && claims.stream().anyMatch(claim -> !claim.owner().equals(end.owner()))));
     // A command such as a cleanup only sends a request to the nodes, and is finished when they
@@ -213,7 +215,7 @@ final class PageChange {
     return switch (verb) {
       case AskNodes.Trigger trigger -> new RunJob(trigger.resource(), new AwaitedRuns.Watches());
       case AskNodes asked when asked.kind() == NodeRequest.Kind.CLEANUP ->
-          asked.droppingAtMost(preview().dropped().stream().mapToLong(JobLedger.Span::count).sum());
+          asked.droppingAtMost(dropped.get().stream().mapToLong(JobLedger.Span::count).sum());
       case EndClaims end -> (view, caller) -> planIfShown(end, view, caller);
       default -> verb;
     };
@@ -229,7 +231,7 @@ final class PageChange {
 
   private ChangeExecution prepare(@Nullable Duration timeout, Consumer<String> listener) {
     return new ChangeExecution(
-        session.client.store(), requester(timeout), CONFIRMATION_TIMEOUT, listener);
+        session.client.store(), requester(timeout), CONFIRMATION_TIMEOUT, listener).following(before);
   }
 
   private Requester requester(@Nullable Duration timeout) {
