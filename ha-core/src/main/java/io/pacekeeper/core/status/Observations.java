@@ -2,6 +2,7 @@ package io.pacekeeper.core.status;
 
 import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Maps;
 import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.Dc;
@@ -48,17 +49,19 @@ public final class Observations {
       Comparator.comparing(activity -> !activity.confirmed());
 
   private final DocumentSet documents;
-  private final Map<String, NodeReading> nodes;
   private final Cib cib;
   private final Instant now;
   private final Supplier<ActivationReasons> reasons;
+  private final Supplier<Map<String, Set<String>>> unreportedStarts;
   private final Supplier<Map<String, List<Activity>>> activities =
       Suppliers.memoize(this::findActivities);
   private final Supplier<List<FailedOperation>> failures = Suppliers.memoize(this::findFailures);
 
   Observations(DocumentSet documents, Map<String, NodeReading> nodes, Cib cib, Instant now) {
     this.documents = documents;
-    this.nodes = nodes;
+    this.unreportedStarts =
+        Suppliers.memoize(
+            () -> Map.copyOf(Maps.transformValues(nodes, NodeReading::unreportedStarts)));
     this.cib = cib;
     this.now = now;
     this.reasons =
@@ -90,8 +93,7 @@ public final class Observations {
 
   private void collect(
       NodeState node, Map<String, ResourceState> states, Map<String, List<Activity>> active) {
-    NodeReading reading = nodes.get(node.name());
-    Set<String> ordered = reading == null ? Set.of() : reading.unreportedStarts();
+    Set<String> ordered = unreportedStarts.get().getOrDefault(node.name(), Set.of());
     states.forEach((id, state) -> {
       if (state.phase().isPossiblyActive()) {
         List<Activity> places = active.computeIfAbsent(id, _ -> new ArrayList<>());

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.sun.management.ThreadMXBean;
 import io.pacekeeper.api.Operation;
 import io.pacekeeper.core.Fixtures;
+import io.pacekeeper.core.admin.Activities;
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.MemberDocument;
@@ -89,6 +90,19 @@ class StatusCostTest {
     return SampleDocuments.of(ids.toArray(String[]::new))
         .withNode("node1")
         .with(DocumentKey.orders("node1"), SampleDocuments.orders("node1", next, starts));
+  }
+
+  @Test
+  void followingEachOfManyStartsGrowsWithTheirNumber() {
+    assertThat(bytes(followAll(1000))).isLessThan(15 * bytes(followAll(100)));
+  }
+
+  private static Runnable followAll(int count) {
+    SampleDocuments documents = starting(count);
+    return () -> {
+      ClusterView view = documents.view();
+      IDS.subList(0, count).forEach(id -> assertThat(Activities.of(view, id)).hasSize(1));
+    };
   }
 
   @Test
