@@ -93,6 +93,7 @@ public final class Pk extends RootCommand {
           CompletionCommand.class,
           SimulateCommand.class);
 
+  private static final Set<String> VERSION = Set.of("-V", "--version");
   private static final int HELP_WIDTH = 100;
 
   /** The character that Java substitutes for bytes that the locale's charset cannot decode. */
@@ -230,7 +231,8 @@ public final class Pk extends RootCommand {
             .filter(command -> command != CompletionCommand.class) // It lists all others.
             .filter(command -> words.indexOf(command.getAnnotation(Command.class).name()) == 0)
             .toList();
-    for (Class<?> command : named.isEmpty() ? COMMANDS : named) {
+    boolean needsAll = named.isEmpty() && !(args.size() == 1 && VERSION.contains(args.getFirst()));
+    for (Class<?> command : needsAll ? COMMANDS : named) {
       // Given only the class, Picocli would not apply the model transformers.
       parser.addSubcommand(new CommandLine(command));
     }

@@ -111,8 +111,7 @@ final class ResourceDelete implements Callable<Integer> {
     SortedMap<String, ResourceDefinition> stopped = new TreeMap<>(view.cib().resources());
     stopped.replaceAll(
         (id, one) -> ids.contains(id) ? Overrides.apply(one, "target-role", "Stopped") : one);
-    Map<String, Held> held =
-        Scheduler.held(view.cib().withResources(stopped), view.now());
+    Map<String, Held> held = Scheduler.held(view.cib().withResources(stopped), view.now());
     for (String id : ids) {
       Held hold = held.get(id);
       if (hold != null && !hold.unsure() && !isEnded(view, id)) {
