@@ -140,7 +140,8 @@ final class PageChange {
   private String digest() {
     // The command says whose requests end.
     String shown =
-        List.of(lines.get(), claims, verb instanceof EndClaims ? verb : "", dropped.get()).toString();
+        List.of(lines.get(), claims, verb instanceof EndClaims ? verb : "", dropped.get())
+            .toString();
     return Hashing.sha256().hashString(shown, StandardCharsets.UTF_8).toString();
   }
 
@@ -231,7 +232,8 @@ final class PageChange {
 
   private ChangeExecution prepare(@Nullable Duration timeout, Consumer<String> listener) {
     return new ChangeExecution(
-        session.client.store(), requester(timeout), CONFIRMATION_TIMEOUT, listener).following(before);
+            session.client.store(), requester(timeout), CONFIRMATION_TIMEOUT, listener)
+        .following(before);
   }
 
   private Requester requester(@Nullable Duration timeout) {
