@@ -21,7 +21,8 @@ import java.util.concurrent.TimeUnit;
 /** A JVM that is told what to do by its standard input, and answers on its standard output. */
 public final class DrivenJvm implements AutoCloseable {
   /** What every JVM of a measurement is started with. */
-  static final List<String> FLAGS = List.of("-XX:+UseSerialGC", "-Xmx512m", "-XX:-UsePerfData");
+  public static final List<String> FLAGS =
+      List.of("-XX:+UseSerialGC", "-Xmx512m", "-XX:-UsePerfData");
 
   private static final int TIMEOUT_SECONDS = 90;
 
