@@ -19,7 +19,7 @@ class SearchTest {
 
   @Test
   void aDecisionSaysHowOftenItHasRunTheEngine() {
-    String cluster = "node node1\nnode node2\nresource a\nstate a node1 started\n";
+    String cluster = "node node1\nnode node2\nresource a stickiness=0\nstate a node1 started\n";
 
     assertThat(Scheduler.schedule(cib(cluster), Scenario.NOW).enginePasses()).isOne();
     assertThat(
@@ -34,13 +34,33 @@ class SearchTest {
             """
             node node1
             node node2
-            resource a
+            resource a stickiness=0
             location a node2 1000
             state a node1 started
             """);
 
     // The states are: on node1, stopped, and on node2.
     assertThat(Scheduler.schedule(cib, Scenario.NOW).enginePasses()).isEqualTo(3);
+  }
+
+  @Test
+  void theMoveOfAStickyGroupThatNothingIsTiedToIsNotPlayedThrough() {
+    Cib cib =
+        cib(
+            """
+            node node1
+            node node2
+            resource a group=g:1
+            resource b group=g:2
+            location a node2 1000
+            state a node1 started
+            state b node1 started
+            """);
+
+    Transition transition = Scheduler.schedule(cib, Scenario.NOW);
+
+    assertThat(transition.assignment()).containsEntry("b", "node2");
+    assertThat(transition.enginePasses()).isOne();
   }
 
   @ParameterizedTest
@@ -52,7 +72,7 @@ class SearchTest {
             node node1
             node node2
             resource lost
-            resource moving
+            resource moving stickiness=0
             resource failed
             location moving node2 1000
             state moving node1 started
