@@ -57,7 +57,10 @@ public interface DeathReporter extends AutoCloseable {
     default void ended() {}
   }
 
-  /** Connects to the cluster's store in the background, so that a later report is fast. */
+  /**
+   * Connects to the cluster's store in the background, so that a later report is fast. The node
+   * counts as guarded once the reporter has passed an empty {@link Log#obstacle}.
+   */
   void open(Log log);
 
   /** Tells whether the node has joined, and whether it runs a service. Must not block. */

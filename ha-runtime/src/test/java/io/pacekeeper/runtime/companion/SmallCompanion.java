@@ -11,6 +11,7 @@ final class SmallCompanion {
         new DeathReporter() {
           @Override
           public void open(Log log) {
+            log.obstacle("");
             log.say("it was told " + settings.get("told"));
             log.say("it logs to " + LoggerFactory.getILoggerFactory().getClass().getName());
           }
