@@ -65,7 +65,7 @@ final class RandomCluster {
   private void addShards(String id) {
     int count = 1 + random.nextInt(7);
     lines.add(
-        "resource %s shards=%d".formatted(id, count)
+        "resource %s shards=%s".formatted(id, count)
             + (oneIn(3) ? " stickiness=" + oneOf("0", "100", "INFINITY", "-5") : "")
             + (oneIn(4) ? " priority=" + (random.nextInt(7) - 3) : "")
             + (oneIn(12) ? oneOf(" stopped", " unmanaged", " maintenance") : ""));
@@ -76,7 +76,7 @@ final class RandomCluster {
       String node = alive.get(oneIn(12) ? 0 : shard % alive.size());
       String state = oneIn(25) ? oneOf("starting", "stopping", "unknown") : "started";
       lines.add(
-          "state %s:%d %s %s%s"
+          "state %s:%s %s %s%s"
               .formatted(id, shard, node, state, oneIn(4) ? drawFailure("restart", false) : ""));
     }
   }
