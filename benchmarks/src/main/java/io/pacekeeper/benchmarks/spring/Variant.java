@@ -47,7 +47,8 @@ enum Variant {
     String classPath =
         Splitter.on(File.pathSeparatorChar)
             .splitToStream(Files.readString(folder.resolve(libraries + ".txt")).strip())
-            .map(jar -> Path.of(jar).toUri().toString())
+            // The JVM caches no class of a jar that the manifest names by an absolute URL.
+            .map(jar -> folder.relativize(Path.of(jar)).toString())
             .collect(Collectors.joining(" "));
     Manifest manifest = new Manifest();
     Attributes attributes = manifest.getMainAttributes();
