@@ -180,8 +180,7 @@ public final class Scheduler {
     ReportedResources reported = decided.reported();
     Supplier<ExplainedDecision> explained =
         () ->
-            ExplainedDecision.of(
-                decisionIndex, nodes, reported, now, addedBans(cib, decided), CodeObstacles.NONE);
+            ExplainedDecision.ofMoves(decisionIndex, nodes, reported, now, addedBans(cib, decided));
     return TransitionBuilder.of(
         decided,
         new ActionReasons(decisionIndex, nodes, reported, decided.decision(), explained, words),

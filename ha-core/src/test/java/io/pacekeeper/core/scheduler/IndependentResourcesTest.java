@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.pacekeeper.core.cib.Cib;
 import io.pacekeeper.core.policy.working.WorkingResource;
+import io.pacekeeper.core.policy.working.WorkingSet;
 import io.pacekeeper.core.scheduler.correction.Search;
 import io.pacekeeper.core.scheduler.engine.Decision;
 import java.util.ArrayList;
@@ -87,6 +88,28 @@ class IndependentResourcesTest {
     assertThat(resting)
         .as("the clusters whose shards take the fast path")
         .isBetween(CLUSTERS / 10, CLUSTERS * 9 / 10);
+  }
+
+  @Test
+  void randomClustersWithMetConstraintsGetTheDecisionOfTheEngine() {
+    int resting = 0;
+    for (int seed = 0; seed < 5 * CLUSTERS; seed++) {
+      List<String> lines = RandomCluster.withRunningTies(seed);
+      Cib cib = cib(lines);
+
+      assertThat(Scheduler.schedule(cib, Scenario.NOW))
+          .as("seed %d: %s", seed, lines)
+          .isEqualTo(Scheduler.inspect(cib, Scenario.NOW).transition());
+      WorkingSet working = new Search(Scenario.NOW, false).decide(cib).decision().working();
+      resting +=
+          cib.resources().keySet().stream()
+                  .anyMatch(id -> cib.graph().isTied(id) && working.resourceById(id) == null)
+              ? 1
+              : 0;
+    }
+    assertThat(resting)
+        .as("the clusters in which tied resources take the fast path")
+        .isGreaterThan(CLUSTERS / 2);
   }
 
   @Test

@@ -62,6 +62,57 @@ final class RandomCluster {
     return cluster.lines;
   }
 
+  /** Draws a cluster with groups, orders and colocations, of which many are met. */
+  static List<String> withRunningTies(long seed) {
+    RandomCluster cluster = new RandomCluster(seed);
+    cluster.draw();
+    cluster.addRunningTies();
+    return cluster.lines;
+  }
+
+  private void addRunningTies() {
+    List<String> earlier = new ArrayList<>();
+    // The names come between those of the other resources, and a group may share one.
+    for (int r = 0; r < 9 && !alive.isEmpty(); r += 1 + random.nextInt(3)) {
+      String node = alive.get(oneIn(4) ? random.nextInt(alive.size()) : 0);
+      String group = oneIn(2) ? "r" + random.nextInt(10) + oneOf("", "g" + r, "g" + r) : null;
+      for (int member = 0; member < (group == null ? 1 : 1 + random.nextInt(3)); member++) {
+        String id = "r" + random.nextInt(10) + "t" + r + member;
+        addRunning(id, group == null ? "" : " group=" + group + ":" + r + member, node);
+        if (!earlier.isEmpty() && oneIn(4)) {
+          lines.add("after " + id + " " + earlier.get(random.nextInt(earlier.size())));
+        }
+        if (!earlier.isEmpty() && oneIn(3)) {
+          String score = oneOf("INFINITY", "INFINITY", "INFINITY", "50", "1", "0", "-5");
+          lines.add(
+              "colocate " + id + " " + earlier.get(random.nextInt(earlier.size())) + " " + score);
+        }
+        earlier.add(group != null && group.contains("g") && oneIn(3) ? group : id);
+      }
+    }
+  }
+
+  private void addRunning(String id, String settings, String node) {
+    lines.add(
+        "resource "
+            + id
+            + settings
+            + (oneIn(4) ? " priority=" + (random.nextInt(7) - 3) : "")
+            + " stickiness="
+            + (oneIn(20) ? "0" : oneOf("1", "5", "100", "INFINITY")));
+    if (oneIn(4)) {
+      lines.add("location " + id + " " + drawPreference(alive.size()));
+    }
+    String state = oneIn(20) ? oneOf("starting", "starting", "stopping", "stopped") : "started";
+    lines.add(
+        "state %s %s %s%s"
+            .formatted(
+                id,
+                oneIn(20) ? alive.getLast() : node,
+                state,
+                oneIn(4) ? drawFailure("restart", false) : ""));
+  }
+
   private void addShards(String id) {
     int count = 1 + random.nextInt(7);
     lines.add(

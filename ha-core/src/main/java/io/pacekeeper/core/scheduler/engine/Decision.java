@@ -170,6 +170,7 @@ public final class Decision {
    * @param reasons receives the reasons for the scores
    * @param origins receives the location constraint behind each of the engine's constraints, by its
    *     id
+   * @param all whether the reasons of resources on the fast path are needed too
    */
   public static Decision explained(
       DecisionIndex decisionIndex,
@@ -177,11 +178,15 @@ public final class Decision {
       ReportedResources reported,
       Instant now,
       @Nullable Reasons reasons,
-      @Nullable Map<String, LocationConstraint> origins) {
-    IndependentResources none = IndependentResources.none(decisionIndex, nodes, reported);
-    Unpacked unpacked = unpack(decisionIndex, nodes, reported, none, origins, now);
+      @Nullable Map<String, LocationConstraint> origins,
+      boolean all) {
+    IndependentResources independent =
+        all
+            ? IndependentResources.none(decisionIndex, nodes, reported)
+            : IndependentResources.of(decisionIndex, nodes, reported);
+    Unpacked unpacked = unpack(decisionIndex, nodes, reported, independent, origins, now);
     unpacked.working().setReasons(reasons);
-    return of(decisionIndex, reported, unpacked, none, false);
+    return of(decisionIndex, reported, unpacked, independent, false);
   }
 
   private static Unpacked unpack(

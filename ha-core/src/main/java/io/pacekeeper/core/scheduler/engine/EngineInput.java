@@ -186,7 +186,9 @@ public final class EngineInput {
   private List<io.pacekeeper.core.policy.model.ResourceDefinition> resources() {
     Map<String, io.pacekeeper.core.policy.model.ResourceDefinition> byName = new TreeMap<>();
     for (Map.Entry<String, List<Integer>> group : decisionIndex.groups().entrySet()) {
-      byName.put(group.getKey(), group(group.getKey(), group.getValue()));
+      if (!independent.contains(group.getValue().getFirst())) {
+        byName.put(group.getKey(), group(group.getKey(), group.getValue()));
+      }
     }
     for (int r = 0; r < decisionIndex.resources.size(); r++) {
       ClonePolicy cloning = decisionIndex.resources.get(r).cloning();

@@ -1,9 +1,11 @@
 package io.pacekeeper.core.scheduler.engine;
 
 import io.pacekeeper.api.ClonePolicy;
+import io.pacekeeper.api.GroupMembership;
 import io.pacekeeper.api.LocationConstraint;
 import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.Score;
+import io.pacekeeper.core.constraint.ConstraintGraph;
 import io.pacekeeper.core.document.ResourceState.Phase;
 import io.pacekeeper.core.policy.working.WorkingNode;
 import io.pacekeeper.core.policy.working.WorkingResource;
@@ -21,21 +23,39 @@ import java.util.HashSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A fast path that places simple resources without the policy engine. A resource is simple if no
- * constraint ties it to another, it has not failed, and it either stays where it is or only has to
- * start. In a large cluster nearly all are simple, so the engine's work depends only on what has
- * changed. {@link ShortcutTerms} lists the settings that the fast path allows. A service that stays
- * on its node with {@linkplain OwnJobs its own jobs} counts as simple too.
+ * A fast path that places simple resources without the policy engine. A resource is simple if it
+ * has not failed, and either stays where it is or only has to start. Resources that are tied to
+ * each other are simple only if they all stay and their {@linkplain MetConstraints constraints are
+ * met}. In a large cluster nearly all are simple, so the engine's work depends only on what has
+ * changed. {@link ShortcutTerms} lists the settings that the fast path allows.
  *
  * <p>The result equals the engine's. A simple resource affects others only by adding to its node's
  * count of resources. So this class raises that count at the moment when the engine would have
  * placed the resource.
  */
 final class IndependentResources {
+  /** The place of a resource in the engine's order, in which a group precedes its namesake. */
+  private record Turn(int resource, int priority, String name, boolean grouped) {
+    static final Comparator<Turn> ORDER =
+        Comparator.comparingInt((Turn turn) -> -turn.priority())
+            .thenComparing(Turn::name)
+            .thenComparing(turn -> !turn.grouped());
+
+    boolean precedes(WorkingResource other) {
+      if (priority != other.priority()) {
+        return priority > other.priority();
+      }
+      int sign = other.id().indexOf('@');
+      int order = name.compareTo(sign < 0 ? other.id() : other.id().substring(0, sign));
+      return order < 0 || (order == 0 && grouped);
+    }
+  }
+
   private final DecisionIndex decisionIndex;
   private final NodeStatus status;
   private final ReportedResources reported;
@@ -43,12 +63,10 @@ final class IndependentResources {
   private final int[] places;
   private final int[] scores;
 
-  /** The chosen resources in the engine's order: by priority, then by id. */
-  private final List<Integer> turns = new ArrayList<>();
+  /** The chosen resources in the engine's order: by priority, then by name. */
+  private final List<Turn> turns = new ArrayList<>();
 
-  /** Maps a job on the fast path to the service that declares it, both by index. */
-  private final Map<Integer, Integer> services = new HashMap<>();
-
+  private final MetConstraints constraints;
   private final BitSet placed = new BitSet();
   private final Map<WorkingResource, List<Integer>> before = new HashMap<>();
   private List<Integer> last = List.of();
@@ -61,6 +79,7 @@ final class IndependentResources {
     this.reported = reported;
     this.places = new int[decisionIndex.resources.size()];
     this.scores = new int[decisionIndex.nodes.size()];
+    this.constraints = new MetConstraints(decisionIndex, places);
   }
 
   /** Leaves every resource to the engine, which alone can list scores and reasons. */
@@ -80,23 +99,35 @@ final class IndependentResources {
 
   private void choose() {
     KeptStickiness kept = new KeptStickiness(decisionIndex);
-    BitSet withJobs = new BitSet();
+    BitSet seen = new BitSet();
     for (int r = 0; r < places.length && !decisionIndex.isOrphan(r); r++) {
       ResourceDefinition one = decisionIndex.resources.get(r);
-      String service = one.handling().service();
-      if (!decisionIndex.graph.isTied(one.id())) {
+      if (one.group() == null && !decisionIndex.graph.isTied(one.id())) {
         chosen.set(r, one.isSharded() ? shardsRest(r) : isSimple(r, kept));
-      } else if (service != null && decisionIndex.resource(service) >= 0) {
-        withJobs.set(decisionIndex.resource(service));
+      } else if (!seen.get(r)) {
+        Set<Integer> tied = decisionIndex.tiedTo(List.of(r), _ -> true);
+        tied.forEach(seen::set);
+        if (tied.stream().allMatch(other -> isSimple(other, kept) && isActive(other))
+            && constraints.among(tied)) {
+          tied.forEach(chosen::set);
+        }
       }
     }
-    for (int r = withJobs.nextSetBit(0); r >= 0; r = withJobs.nextSetBit(r + 1)) {
-      chooseWithJobs(r, kept);
+    chosen.stream().mapToObj(this::turnOf).sorted(Turn.ORDER).forEach(turns::add);
+  }
+
+  /** The members of a group have the turn of their group. */
+  private Turn turnOf(int r) {
+    ResourceDefinition one = decisionIndex.resources.get(r);
+    GroupMembership group = one.group();
+    if (group == null) {
+      return new Turn(r, priority(r), one.id(), false);
     }
-    for (int r = chosen.nextSetBit(0); r >= 0; r = chosen.nextSetBit(r + 1)) {
-      turns.add(r);
-    }
-    turns.sort(Comparator.comparingInt(r -> -priority(r)));
+    // The first member brings the others along, so only its priority has to be the group's.
+    List<Integer> members = Objects.requireNonNull(decisionIndex.groupOf(r));
+    int highest =
+        members.get(0) == r ? members.stream().mapToInt(this::priority).max().orElse(0) : 0;
+    return new Turn(r, Math.max(0, highest), group.name(), true);
   }
 
   private boolean isSimple(int r, KeptStickiness kept) {
@@ -143,29 +174,6 @@ final class IndependentResources {
   /** Returns the shards of a chosen resource, or nothing if it has none. */
   List<ResourceStatus.Place> shards(int r) {
     return decisionIndex.resources.get(r).isSharded() ? reported.of(r).active() : List.of();
-  }
-
-  /**
-   * Puts a service and the jobs that it declares on the fast path, if they all run on the same node
-   * and stay there.
-   */
-  private void chooseWithJobs(int service, KeptStickiness kept) {
-    List<Integer> jobs = OwnJobs.of(service, decisionIndex);
-    if (jobs.isEmpty() || !isSimple(service, kept) || reported.of(service).active().isEmpty()) {
-      return;
-    }
-    for (int job : jobs) {
-      if (!isSimple(job, kept)
-          || reported.of(job).active().isEmpty()
-          || places[job] != places[service]) {
-        return;
-      }
-    }
-    chosen.set(service);
-    for (int job : jobs) {
-      chosen.set(job);
-      services.put(job, service);
-    }
   }
 
   /**
@@ -242,35 +250,30 @@ final class IndependentResources {
     WorkingNode[] nodes = new WorkingNode[scores.length];
     working.nodes().forEach(node -> nodes[decisionIndex.node(node.name())] = node);
     working.setBeforeAssignment(next -> {
-      int first = turn;
-      for (; turn < turns.size() && (next == null || precedes(turns.get(turn), next)); turn++) {
-        place(turns.get(turn), nodes);
+      List<Integer> due = new ArrayList<>();
+      for (; turn < turns.size() && (next == null || turns.get(turn).precedes(next)); turn++) {
+        due.add(turns.get(turn).resource());
       }
+      due.forEach(r -> placeWithOthers(r, nodes));
       if (next == null) {
-        last = turns.subList(first, turn);
-      } else if (first < turn) {
-        before.put(next, turns.subList(first, turn));
+        last = due;
+      } else if (!due.isEmpty()) {
+        before.put(next, due);
       }
     });
   }
 
-  private boolean precedes(int r, WorkingResource other) {
-    if (priority(r) != other.priority()) {
-      return priority(r) > other.priority();
+  private void placeWithOthers(int r, WorkingNode[] nodes) {
+    if (!decisionIndex.graph.isTied(decisionIndex.graphId(r))) {
+      place(r, nodes);
+    } else if (!placed.get(r)) {
+      ConstraintGraph.reach(
+              List.of(r), one -> constraints.placedWith(one).filter(other -> !placed.get(other)))
+          .forEach(one -> place(one, nodes));
     }
-    int sign = other.id().indexOf('@');
-    return decisionIndex
-            .resources
-            .get(r)
-            .id()
-            .compareTo(sign < 0 ? other.id() : other.id().substring(0, sign))
-        < 0;
   }
 
   private void place(int r, WorkingNode[] nodes) {
-    if (placed.get(r)) {
-      return;
-    }
     placed.set(r);
     if (decisionIndex.resources.get(r).isSharded()) {
       places[r] = DecisionIndex.NOWHERE;
@@ -278,11 +281,6 @@ final class IndependentResources {
           .map(shard -> nodes[shard.node()])
           .forEach(node -> node.setResourceCount(node.resourceCount() + 1));
       return;
-    }
-    // Place a job's service first, because the engine would do so too.
-    Integer service = services.get(r);
-    if (service != null) {
-      place(service, nodes);
     }
     if (places[r] == DecisionIndex.NOWHERE) {
       places[r] = best(r, nodes);
@@ -324,7 +322,11 @@ final class IndependentResources {
     return places[resource];
   }
 
+  private boolean isActive(int resource) {
+    return !reported.of(resource).active().isEmpty();
+  }
+
   boolean isInactive(int resource) {
-    return reported.of(resource).active().isEmpty() && reported.of(resource).hold() == null;
+    return !isActive(resource) && reported.of(resource).hold() == null;
   }
 }

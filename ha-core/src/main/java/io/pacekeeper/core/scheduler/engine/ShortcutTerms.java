@@ -54,6 +54,7 @@ final class ShortcutTerms {
           "locations",
           "cloning",
           // The fast path reads these from the constraint graph.
+          "group",
           "constraints.colocations",
           "constraints.orders",
           "handling.service",

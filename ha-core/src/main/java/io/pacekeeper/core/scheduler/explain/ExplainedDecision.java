@@ -42,9 +42,31 @@ public final class ExplainedDecision {
       Instant now,
       List<ResourceLocation> directives,
       CodeObstacles obstacles) {
+    return of(decisionIndex, nodes, reported, now, directives, obstacles, true);
+  }
+
+  /** Decides, and records the reasons only for the resources that could have to move. */
+  public static ExplainedDecision ofMoves(
+      DecisionIndex decisionIndex,
+      NodeStatus nodes,
+      ReportedResources reported,
+      Instant now,
+      List<ResourceLocation> directives) {
+    return of(decisionIndex, nodes, reported, now, directives, CodeObstacles.NONE, false);
+  }
+
+  private static ExplainedDecision of(
+      DecisionIndex decisionIndex,
+      NodeStatus nodes,
+      ReportedResources reported,
+      Instant now,
+      List<ResourceLocation> directives,
+      CodeObstacles obstacles,
+      boolean all) {
     Map<String, LocationConstraint> origins = new HashMap<>();
     Reasons reasons = new Reasons();
-    Decision decision = Decision.explained(decisionIndex, nodes, reported, now, reasons, origins);
+    Decision decision =
+        Decision.explained(decisionIndex, nodes, reported, now, reasons, origins, all);
     LivePhrases phrases =
         new LivePhrases(decisionIndex, nodes, reported, origins, directives, obstacles);
     return new ExplainedDecision(decisionIndex, decision, reasons, phrases);
