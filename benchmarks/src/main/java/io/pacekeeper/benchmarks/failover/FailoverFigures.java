@@ -43,8 +43,7 @@ public record FailoverFigures(Path folder, Machine machine) {
         start("the only JVM starts, until its first service", "again", times),
         start(
             "the first JVM of a new cluster starts, which waits for `startupDelay`", "new", times),
-        start(
-            "the only JVM starts from a class archive, and so does the latch", "archived", times));
+        start("the only JVM starts from an AOT cache, and so does the latch", "cached", times));
   }
 
   private static Comparison start(String what, String kind, Map<String, Summary> times) {

@@ -14,7 +14,7 @@ import java.util.Map;
 
 /**
  * The time from the start of a JVM to its first service, as the only node: in a new cluster, when
- * it is started again, and when it is started again from a class archive.
+ * it is started again, and when it is started again from an AOT cache.
  */
 final class StartSeries {
   private StartSeries() {}
@@ -34,12 +34,14 @@ final class StartSeries {
       for (int round = 0; round <= options.starts(); round++) {
         machine.sample();
         for (Setting library : List.of(Setting.DEFAULTS, Setting.LATCH)) {
-          for (String kind : List.of("new", "again", "archived")) {
+          for (String kind : List.of("new", "again", "cached")) {
             List<String> flags = new ArrayList<>(options.flags());
-            if (kind.equals("archived")) {
-              String use = round == 0 ? "-XX:ArchiveClassesAtExit=" : "-XX:SharedArchiveFile=";
-              flags.add(use + options.folder().resolve(library + ".jsa"));
-              flags.add("-Xshare:on"); // Or the JVM would silently start without the archive.
+            if (kind.equals("cached")) {
+              String use = round == 0 ? "-XX:AOTCacheOutput=" : "-XX:AOTCache=";
+              flags.add(use + options.folder().resolve(library + ".aot"));
+              if (round > 0) {
+                flags.add("-XX:AOTMode=on"); // Or the JVM would silently start without the cache.
+              }
             }
             millis
                 .computeIfAbsent(library + ", " + kind, key -> new ArrayList<>())
