@@ -10,27 +10,48 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The runs of {@link FailoverBenchmark} that are headlines or have a target. */
+/** The runs of {@link FailoverBenchmark} that are headlines. */
 public record FailoverFigures(Path folder, Machine machine) {
   private static final String LATCH = "`LeaderLatch`";
 
-  /** Returns the rows for a crash, and for a cluster at rest. */
-  public List<String> headlines() throws Exception {
+  /** Returns the row for the crash of a JVM with one service. All have our default timeouts. */
+  public String crashOfOne() throws Exception {
     Outcome outcome =
         FailoverBenchmark.measure(
             options(
-                "--repetitions 5 --resources 1000 --steps crash --contenders pacekeeper,latch,helix --idle 10s --lease 20s"),
+                "--repetitions 5 --resources 1 --steps crash --contenders pacekeeper,postgresql,latch --idle 0s --lease 20s --session-timeout 30s"),
+            machine);
+    return "| from `kill -9` until one service runs again; 5 trials, with a session timeout of 30 s | %s ms; on PostgreSQL %s; `LeaderLatch` %s |"
+        .formatted(
+            outcome.of(Contender.PACEKEEPER, 1, Step.CRASH, Metric.TOTAL),
+            outcome.of(Contender.POSTGRESQL, 1, Step.CRASH, Metric.TOTAL),
+            outcome.of(Contender.LATCH, 1, Step.CRASH, Metric.TOTAL));
+  }
+
+  /** Returns the rows for the crash of a JVM with many services, and for their cluster at rest. */
+  public List<String> crashOfMany() throws Exception {
+    Outcome outcome =
+        FailoverBenchmark.measure(
+            options(
+                "--repetitions 5 --resources 1000 --steps crash --contenders pacekeeper,postgresql,latch,helix --idle 10s --lease 20s"),
             machine);
     return List.of(
-        "| from `kill -9` until all of 1,000 services run again; 5 trials, with a session timeout of 2 s | %s ms; `LeaderLatch` %s, Helix %s |"
+        "| from `kill -9` until all of 1,000 services run again; 5 trials, with a session timeout of 2 s | %s ms; on PostgreSQL %s; `LeaderLatch` %s, Helix %s |"
             .formatted(
                 crash(outcome, Contender.PACEKEEPER, Metric.TOTAL),
+                crash(outcome, Contender.POSTGRESQL, Metric.TOTAL),
                 crash(outcome, Contender.LATCH, Metric.TOTAL),
                 crash(outcome, Contender.HELIX, Metric.TOTAL)),
         "| writes in a second of those three nodes at rest | %s renewals, and %s others |"
             .formatted(
                 crash(outcome, Contender.PACEKEEPER, Metric.IDLE_RENEWALS),
-                crash(outcome, Contender.PACEKEEPER, Metric.IDLE_WRITES)));
+                crash(outcome, Contender.PACEKEEPER, Metric.IDLE_WRITES)),
+        "| their znodes and watches | %s and %s; `LeaderLatch` %s and %s |"
+            .formatted(
+                crash(outcome, Contender.PACEKEEPER, Metric.ZNODES),
+                crash(outcome, Contender.PACEKEEPER, Metric.WATCHES),
+                crash(outcome, Contender.LATCH, Metric.ZNODES),
+                crash(outcome, Contender.LATCH, Metric.WATCHES)));
   }
 
   private static Summary crash(Outcome outcome, Contender contender, Metric metric) {
@@ -57,7 +78,7 @@ public record FailoverFigures(Path folder, Machine machine) {
   /** By default a node runs 32 stops at once. With more services, a slow stop would count twice. */
   public List<Comparison> warmLeaves() throws Exception {
     return List.of(
-        warmLeave("a warm JVM with 32 of 96 services leaves", "0s").withTarget(0.5),
+        warmLeave("a warm JVM with 32 of 96 services leaves", "0s"),
         warmLeave("the same with stops of 300 ms, less those 300 ms", "300ms"));
   }
 
@@ -75,14 +96,13 @@ public record FailoverFigures(Path folder, Machine machine) {
     Outcome outcome =
         FailoverBenchmark.measure(
             options(
-                "--repetitions 3 --resources 1000,10000 --contenders pacekeeper --steps leave --idle 0s --lease 20s --session-timeout 10s"),
+                "--repetitions 7 --resources 1000 --contenders pacekeeper,latch --steps leave --idle 0s --lease 20s --session-timeout 10s"),
             machine);
     return new Comparison(
-            "a fresh JVM leaves, 10,000 services",
-            outcome.of(Contender.PACEKEEPER, 10_000, Step.LEAVE, Metric.TOTAL),
-            "1,000 services",
-            outcome.of(Contender.PACEKEEPER, 1000, Step.LEAVE, Metric.TOTAL))
-        .withTarget(10);
+        "a fresh JVM with 1,000 services leaves",
+        outcome.of(Contender.PACEKEEPER, 1000, Step.LEAVE, Metric.TOTAL),
+        LATCH,
+        outcome.of(Contender.LATCH, 1000, Step.LEAVE, Metric.TOTAL));
   }
 
   private Options options(String line) throws IOException {

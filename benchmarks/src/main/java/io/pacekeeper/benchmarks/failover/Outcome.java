@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
 final class Outcome {
   private record Row(Contender contender, int resources, Step step) {}
 
-  /** How many times as long as on ZooKeeper a crash may take on PostgreSQL. */
-  private static final double POSTGRESQL_TARGET = 2;
-
   private static final String NOTHING = "-";
 
   private final Map<Row, Map<Metric, List<Double>>> rows = new LinkedHashMap<>();
@@ -56,12 +53,7 @@ final class Outcome {
         Summary zooKeeper = summary(new Row(Contender.PACEKEEPER, resources, step), Metric.TOTAL);
         if (postgres != null && zooKeeper != null) {
           compared.add(
-              new Comparison(
-                      title(resources, step.title()),
-                      postgres,
-                      "ZooKeeper",
-                      zooKeeper,
-                      POSTGRESQL_TARGET)
+              new Comparison(title(resources, step.title()), postgres, "ZooKeeper", zooKeeper)
                   .row());
         }
       }

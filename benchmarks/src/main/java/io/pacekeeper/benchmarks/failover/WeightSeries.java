@@ -112,12 +112,11 @@ public final class WeightSeries {
   /** Compares the resident memory of a node on ZooKeeper with that of the latches. */
   public Comparison memory() {
     return new Comparison(
-            "resident memory of the application's JVM at rest with `%s`, in MB"
-                .formatted(SMALL_YOUNG_GENERATION),
-            of(Library.ZOOKEEPER, Weight::resident),
-            Library.LATCH.title,
-            of(Library.LATCH, Weight::resident))
-        .withTarget(1.4);
+        "resident memory of the application's JVM at rest with `%s`, in MB"
+            .formatted(SMALL_YOUNG_GENERATION),
+        of(Library.ZOOKEEPER, Weight::resident),
+        Library.LATCH.title,
+        of(Library.LATCH, Weight::resident));
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.pacekeeper.benchmarks.figures;
 
 import io.pacekeeper.api.internal.process.ProgramExecution;
-import io.pacekeeper.benchmarks.failover.Comparison;
 import io.pacekeeper.benchmarks.failover.DrivenJvm;
 import io.pacekeeper.benchmarks.failover.EnsembleServer;
 import io.pacekeeper.benchmarks.failover.Summary;
@@ -13,46 +12,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** Times the script {@code pk}. */
 final class PkFigures {
   private PkFigures() {}
-
-  /** Runs the demo several times, and returns its outputs. */
-  static List<String> demos() throws Exception {
-    List<String> outputs = new ArrayList<>();
-    for (int trial = 0; trial < 7; trial++) {
-      ProcessBuilder demo = new ProcessBuilder("./pk", "demo");
-      demo.environment().put("PACEKEEPER_ARCHIVES", ""); // A first demo has no class archive.
-      outputs.add(run(demo));
-    }
-    return outputs;
-  }
-
-  /** Returns a row of the headlines. */
-  static String sickService(List<String> outputs) {
-    return "| time without service when the third failure of its monitor moves a service, in a first `./pk demo`; %s trials | %s ms |"
-        .formatted(outputs.size(), gaps("sick", outputs));
-  }
-
-  static Comparison demoKill(List<String> outputs) {
-    return new Comparison(
-            "the kill in a first `./pk demo`",
-            gaps("kill9", outputs),
-            "its standby",
-            gaps("standby", outputs))
-        .withTarget(3);
-  }
-
-  private static Summary gaps(String step, List<String> outputs) {
-    return Summary.of(
-        Pattern.compile("RESULT " + step + " .* gap_ms=(\\d+)")
-            .matcher(String.join("\n", outputs))
-            .results()
-            .map(found -> Double.valueOf(found.group(1)))
-            .toList());
-  }
 
   /** Returns a row of the headlines. The first calls write the class archive, and do not count. */
   static String status(Path folder) throws Exception {

@@ -1,7 +1,4 @@
-/**
- * Runs a part of each benchmark, to measure the headline figures and compare them with their
- * targets. Begin at {@code Figures}.
- */
+/** Runs a part of each benchmark, to measure the headline figures. Begin at {@code Figures}. */
 @NullMarked
 package io.pacekeeper.benchmarks.figures;
 

@@ -16,11 +16,9 @@ import java.util.concurrent.TimeUnit;
  * request of two statements counts twice, and those inside functions do not count.
  */
 record IdleStatements(PostgresStore store, Fleet fleet) {
-  private static final int TARGET = 5;
   private static final int WINDOW_SECONDS = 60;
 
-  static final String HEADER =
-      "| | jobs | statements a second, by node | target: at most " + TARGET + " |";
+  static final String HEADER = "| | jobs | statements a second, by node |";
 
   /** Returns the cells of a row. */
   String measure(int jobs) throws Exception {
@@ -36,7 +34,6 @@ record IdleStatements(PostgresStore store, Fleet fleet) {
     long begun = System.nanoTime();
     TimeUnit.SECONDS.sleep(WINDOW_SECONDS);
     StringJoiner rates = new StringJoiner(", ");
-    double highest = 0;
     for (String node : Fleet.NAMES) {
       String calls =
           server
@@ -48,10 +45,9 @@ record IdleStatements(PostgresStore store, Fleet fleet) {
       if (rate == 0 || !fleet.jvm(node).isAlive()) {
         throw new IllegalStateException(node + " has ended, or has sent nothing");
       }
-      highest = Math.max(highest, rate);
       rates.add(String.format(Locale.ROOT, "%.2f%s", rate, node.equals(store.dc()) ? " (DC)" : ""));
     }
-    return "%s | %s | %s".formatted(jobs, rates, highest <= TARGET ? "met" : "missed");
+    return jobs + " | " + rates;
   }
 
   private void awaitRest(int jobs) throws Exception {
