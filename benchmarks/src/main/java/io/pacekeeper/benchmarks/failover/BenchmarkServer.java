@@ -78,6 +78,7 @@ final class BenchmarkServer {
     NotingServer(FileTxnSnapLog log) {
       super(log, TICK_MILLIS, "");
       setMinSessionTimeout(2 * TICK_MILLIS);
+      setMaxSessionTimeout(60_000);
     }
 
     @Override
