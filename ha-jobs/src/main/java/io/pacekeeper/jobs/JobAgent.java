@@ -277,39 +277,40 @@ final class JobAgent implements ResourceAgent {
     }
 
     private void carryOut(JobMachine.Effect effect) {
-      if (effect instanceof JobMachine.Wake next) {
-        wake = timer.schedule(next.after(), () -> tell(() -> {}));
-      } else if (effect instanceof JobMachine.Save save) {
-        host.save(activation.checkpoints(), save.record())
-            .whenComplete((nothing, failure) -> tell(() -> saved(failure)));
-      } else if (effect instanceof JobMachine.Begin begin) {
-        RunActivation run =
-            new RunActivation(activation, begin.run(), rules, () -> tell(machine::dueTimeWasRead));
-        task = host.begin(timer, activation.withLogContext(() -> call(run)));
-      } else if (effect instanceof JobMachine.Interrupt interrupt
-          && current != null
-          && task != null) {
-        current.interrupt(interrupt.cause(), task);
-      } else if (effect instanceof JobMachine.AskPermit) {
-        host.askPermit(waited -> tell(() -> permitted(waited)));
-      } else if (effect instanceof JobMachine.ReturnPermit) {
-        host.returnPermit();
-      } else if (effect instanceof JobMachine.Release) {
-        activation.release();
-      } else if (effect instanceof JobMachine.Restart) {
-        host.restart();
-      } else if (effect instanceof JobMachine.LeaveBehind && current != null) {
-        leftBehind.add(current, host.node());
-      } else if (effect instanceof JobMachine.Warn warn) {
-        host.warn(warn.warning().text(id, host.node()));
-      } else if (effect instanceof JobMachine.RunFailed(Run run, boolean timedOut)) {
-        host.runFailed(run.dueTime(), run.failure(), timedOut);
-      } else if (effect instanceof JobMachine.Owes owes) {
-        host.hasOpenTimes(owes.count());
-      } else if (effect instanceof JobMachine.Fail fail) {
-        activation.failed(fail.reason());
-      } else if (effect instanceof JobMachine.Stopped) {
-        stopped.complete(true);
+      switch (effect) {
+        case JobMachine.Wake next -> wake = timer.schedule(next.after(), () -> tell(() -> {}));
+        case JobMachine.Save save ->
+            host.save(activation.checkpoints(), save.record())
+                .whenComplete((nothing, failure) -> tell(() -> saved(failure)));
+        case JobMachine.Begin begin -> {
+          RunActivation run =
+              new RunActivation(
+                  activation, begin.run(), rules, () -> tell(machine::dueTimeWasRead));
+          task = host.begin(timer, activation.withLogContext(() -> call(run)));
+        }
+        case JobMachine.Interrupt interrupt -> {
+          if (current != null && task != null) {
+            current.interrupt(interrupt.cause(), task);
+          }
+        }
+        case JobMachine.AskPermit _ -> host.askPermit(waited -> tell(() -> permitted(waited)));
+        case JobMachine.ReturnPermit _ -> host.returnPermit();
+        case JobMachine.Release _ -> activation.release();
+        case JobMachine.Restart _ -> host.restart();
+        case JobMachine.LeaveBehind _ -> {
+          if (current != null) {
+            leftBehind.add(current, host.node());
+          }
+        }
+        case JobMachine.Warn warn -> host.warn(warn.warning().text(id, host.node()));
+        case JobMachine.RunFailed(Run run, boolean timedOut) ->
+            host.runFailed(run.dueTime(), run.failure(), timedOut);
+        case JobMachine.Owes owes -> host.hasOpenTimes(owes.count());
+        case JobMachine.Fail fail -> activation.failed(fail.reason());
+        case JobMachine.Stopped _ -> stopped.complete(true);
+        case JobMachine.Skipped _, JobMachine.Withholds _, JobMachine.Dropped _ -> {
+          // These are only logged.
+        }
       }
     }
 

@@ -86,15 +86,15 @@ record ImportRemainder(PacemakerCluster cib) {
         .filter(name -> !CARRIED_ATTRIBUTES.contains(name))
         .sorted()
         .forEach(name -> dropped.put("the " + name, id));
-    if (resource instanceof GroupDefinition group) {
-      group.members().forEach(member -> resource(member, dropped));
-    } else if (resource instanceof CloneDefinition clone) {
-      resource(clone.child(), dropped);
-      if (!id.equals(clone.child().id() + "-clone")) {
-        cib.differences().add("the clone %s is named %s-clone".formatted(id, clone.child().id()));
+    switch (resource) {
+      case GroupDefinition group -> group.members().forEach(member -> resource(member, dropped));
+      case CloneDefinition clone -> {
+        resource(clone.child(), dropped);
+        if (!id.equals(clone.child().id() + "-clone")) {
+          cib.differences().add("the clone %s is named %s-clone".formatted(id, clone.child().id()));
+        }
       }
-    } else if (resource instanceof PrimitiveDefinition primitive) {
-      primitive(primitive, dropped);
+      case PrimitiveDefinition primitive -> primitive(primitive, dropped);
     }
   }
 

@@ -72,10 +72,10 @@ final class Edits {
   static ClusterView after(ClusterView view, List<Transaction.Step> writes) {
     ClusterView after = view;
     for (Transaction.Step step : writes) {
-      if (step instanceof Transaction.Set set) {
-        after = after.with(set.key(), set.document());
-      } else if (step instanceof Transaction.Create create) {
-        after = after.with(create.key(), create.document());
+      switch (step) {
+        case Transaction.Set set -> after = after.with(set.key(), set.document());
+        case Transaction.Create create -> after = after.with(create.key(), create.document());
+        case Transaction.Check _, Transaction.Delete _ -> {}
       }
     }
     return after;

@@ -66,12 +66,13 @@ public record Plan(
   }
 
   private static boolean isWritten(Transaction.Step step, @Nullable Stored stored) {
-    if (step instanceof Transaction.Set set) {
-      return stored != null && includes(stored.document(), set.document());
-    } else if (step instanceof Transaction.Create create) {
-      return stored != null && includes(stored.document(), create.document());
-    }
-    return step instanceof Transaction.Check || stored == null;
+    return switch (step) {
+      case Transaction.Set set -> stored != null && includes(stored.document(), set.document());
+      case Transaction.Create create ->
+          stored != null && includes(stored.document(), create.document());
+      case Transaction.Check _ -> true;
+      case Transaction.Delete _ -> stored == null;
+    };
   }
 
   /** The DC may have acted on a write already, and replaced the document. */

@@ -200,29 +200,33 @@ final class ConstraintAssembly {
   }
 
   private void add(String id, String holder, ExtendedConstraint constraint) {
-    if (constraint instanceof ActionOrder order) {
-      List<String> declared =
-          order.others().stream().filter(one -> !members(one).isEmpty()).toList();
-      addOrder(holder, declared.isEmpty() ? order : order.withOthers(declared));
-      for (String other : order.others()) {
-        if (!declared.contains(other)) {
-          warnings.add(
-              Problem.brief(
-                  "constraint %s holds only in part: no application declares %s"
-                      .formatted(id, other),
-                  declareOrRemove(other)));
+    switch (constraint) {
+      case ActionOrder order -> {
+        List<String> declared =
+            order.others().stream().filter(one -> !members(one).isEmpty()).toList();
+        addOrder(holder, declared.isEmpty() ? order : order.withOthers(declared));
+        for (String other : order.others()) {
+          if (!declared.contains(other)) {
+            warnings.add(
+                Problem.brief(
+                    "constraint %s holds only in part: no application declares %s"
+                        .formatted(id, other),
+                    declareOrRemove(other)));
+          }
         }
       }
-    } else if (constraint instanceof RuleLocation location) {
-      require(holder, location.role() != Role.STARTED);
-      locations.add(
-          new HeldLocation(
-              id, members(holder), location, dates.settled(location.rule(), location.zone())));
-    } else if (constraint instanceof DetailedColocation colocation) {
-      String first = definitions.containsKey(holder) ? holder : members(holder).get(0);
-      if (definition(first).constraints().colocations().contains(colocation.basic())) {
-        details.put(first, colocation);
-        attributes.add(colocation.attribute());
+      case RuleLocation location -> {
+        require(holder, location.role() != Role.STARTED);
+        locations.add(
+            new HeldLocation(
+                id, members(holder), location, dates.settled(location.rule(), location.zone())));
+      }
+      case DetailedColocation colocation -> {
+        String first = definitions.containsKey(holder) ? holder : members(holder).get(0);
+        if (definition(first).constraints().colocations().contains(colocation.basic())) {
+          details.put(first, colocation);
+          attributes.add(colocation.attribute());
+        }
       }
     }
   }

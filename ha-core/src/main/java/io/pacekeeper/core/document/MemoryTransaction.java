@@ -47,26 +47,30 @@ public final class MemoryTransaction {
       if (!matches(step, current)) {
         return new MemoryTransaction(key);
       }
-      if (step instanceof Transaction.Set set && current != null) {
-        result.write(current.rewritten(number, set.document(), /* problem= */ null));
-      } else if (step instanceof Transaction.Create create) {
-        long owner = key.kind().isEphemeral() ? session : 0;
-        result.write(new Stored(key, 0, number, owner, number, create.document(), null));
-      } else if (step instanceof Transaction.Delete) {
-        result.changes.put(key, null);
+      switch (step) {
+        case Transaction.Set set -> {
+          if (current != null) {
+            result.write(current.rewritten(number, set.document(), /* problem= */ null));
+          }
+        }
+        case Transaction.Create create -> {
+          long owner = key.kind().isEphemeral() ? session : 0;
+          result.write(new Stored(key, 0, number, owner, number, create.document(), null));
+        }
+        case Transaction.Delete _ -> result.changes.put(key, null);
+        case Transaction.Check _ -> {}
       }
     }
     return result;
   }
 
   private static boolean matches(Transaction.Step step, @Nullable Stored current) {
-    if (current == null) {
-      return step instanceof Transaction.Create;
-    }
-    int version = current.version();
-    return (step instanceof Transaction.Check check && check.version() == version)
-        || (step instanceof Transaction.Set set && set.version() == version)
-        || (step instanceof Transaction.Delete delete && delete.version() == version);
+    return switch (step) {
+      case Transaction.Create _ -> current == null;
+      case Transaction.Check check -> current != null && check.version() == current.version();
+      case Transaction.Set set -> current != null && set.version() == current.version();
+      case Transaction.Delete delete -> current != null && delete.version() == current.version();
+    };
   }
 
   private void write(Stored stored) {

@@ -178,7 +178,7 @@ public final class PostgresDeathReporter implements DeathReporter {
       session.rehearse(
           DocumentKey.lease(options.node()), LeaseDocument.ofNobody(options.timeout()));
     }
-    warmUp.pass(prepared);
+    carryOut(warmUp.pass(prepared), new DeathReport.Done<>("")); // Links its switch.
     return WarmUp.PAUSE;
   }
 
@@ -250,24 +250,17 @@ public final class PostgresDeathReporter implements DeathReporter {
   private DeathReport.Step<SqlStep> carryOut(
       DeathReport<SqlStep> report, DeathReport.Step<SqlStep> step) {
     try {
-      if (step instanceof DeathReport.Read<SqlStep> read) {
-        LockSupport.parkNanos(read.afterNanos());
-        if (!session.isConnected()) {
-          session.attach();
+      return switch (step) {
+        case DeathReport.Read<SqlStep> read -> {
+          LockSupport.parkNanos(read.afterNanos());
+          if (!session.isConnected()) {
+            session.attach();
+          }
+          yield report.read(session.read(Selection.of(read.keys())).byKey(), Instant.now());
         }
-        return report.read(session.read(Selection.of(read.keys())).byKey(), Instant.now());
-      }
-      List<SqlStep> steps = ((DeathReport.Send<SqlStep>) step).operations();
-      StoreSession.Applied applied = session.apply(steps);
-      DocumentKey conflict = applied.conflict();
-      if (conflict != null) {
-        return report.failed(conflict + " keeps changing", false, System.nanoTime());
-      }
-      session.announce(steps);
-      // End the dead JVM's open transactions to free their locks. PostgreSQL would otherwise keep
-      // executing a running statement, although its client is dead.
-      session.evictIncarnations(applied.written());
-      return report.committed(System.nanoTime());
+        case DeathReport.Send<SqlStep> send -> send(report, send.operations());
+        case DeathReport.Done<SqlStep> done -> done;
+      };
     } catch (SQLException e) {
       session.disconnect();
       LockSupport.parkNanos(RETRY.toNanos());
@@ -275,6 +268,20 @@ public final class PostgresDeathReporter implements DeathReporter {
     } catch (RuntimeException e) {
       return report.failed(describe(e), true, System.nanoTime());
     }
+  }
+
+  private DeathReport.Step<SqlStep> send(DeathReport<SqlStep> report, List<SqlStep> steps)
+      throws SQLException {
+    StoreSession.Applied applied = session.apply(steps);
+    DocumentKey conflict = applied.conflict();
+    if (conflict != null) {
+      return report.failed(conflict + " keeps changing", false, System.nanoTime());
+    }
+    session.announce(steps);
+    // End the dead JVM's open transactions to free their locks. PostgreSQL would otherwise keep
+    // executing a running statement, although its client is dead.
+    session.evictIncarnations(applied.written());
+    return report.committed(System.nanoTime());
   }
 
   private String describe(Throwable e) {

@@ -84,20 +84,24 @@ public final class SqlStep {
         .forEach((key, created) -> steps.add(new SqlStep("rest", key, 0, created, null)));
     for (Transaction.Step step : transaction.steps()) {
       DocumentKey key = step.key();
-      if (step instanceof Transaction.Check check) {
-        steps.add(new SqlStep("check", key, check.version(), 0, null));
-      } else if (step instanceof Transaction.Delete delete) {
-        steps.add(new SqlStep("delete", key, delete.version(), 0, null));
-      } else if (step instanceof Transaction.Set set) {
-        set.requireNextVersion();
-        UnknownFields extras = copied.getOrDefault(key, bodies.unknownFields(key));
-        long claimed = claims == null ? 0 : claims.continuedBy(set);
-        steps.add(
-            new SqlStep(
-                "set", key, set.version(), claimed, Bodies.encode(key, set.document(), extras)));
-      } else if (step instanceof Transaction.Create create) {
-        UnknownFields extras = copied.getOrDefault(key, UnknownFields.NONE);
-        steps.add(new SqlStep("create", key, -1, 0, Bodies.encode(key, create.document(), extras)));
+      switch (step) {
+        case Transaction.Check check ->
+            steps.add(new SqlStep("check", key, check.version(), 0, null));
+        case Transaction.Delete delete ->
+            steps.add(new SqlStep("delete", key, delete.version(), 0, null));
+        case Transaction.Set set -> {
+          set.requireNextVersion();
+          UnknownFields extras = copied.getOrDefault(key, bodies.unknownFields(key));
+          long claimed = claims == null ? 0 : claims.continuedBy(set);
+          steps.add(
+              new SqlStep(
+                  "set", key, set.version(), claimed, Bodies.encode(key, set.document(), extras)));
+        }
+        case Transaction.Create create -> {
+          UnknownFields extras = copied.getOrDefault(key, UnknownFields.NONE);
+          steps.add(
+              new SqlStep("create", key, -1, 0, Bodies.encode(key, create.document(), extras)));
+        }
       }
     }
     return steps;

@@ -241,20 +241,38 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
   }
 
   static boolean isBad(ClusterEvent event) {
-    if (event instanceof ClusterEvent.FencingDeviceChanged changed) {
-      return !changed.usable();
-    }
-    return event instanceof ClusterEvent.NodeUnclean
-        || event instanceof ClusterEvent.NodeFenced
-        || event instanceof ClusterEvent.FencingAttemptFailed
-        || event instanceof ClusterEvent.FencingFailed
-        || event instanceof ClusterEvent.OperationFailed
-        || event instanceof ClusterEvent.ConnectionLost
-        || event instanceof ClusterEvent.LeaseEnding
-        || event instanceof ClusterEvent.DocumentUnreadable
-        || event instanceof ClusterEvent.JoinRefused
-        || event instanceof ClusterEvent.Warned
-        || event instanceof ClusterEvent.Exiting
-        || event instanceof ClusterEvent.Halting;
+    return switch (event) {
+      case ClusterEvent.FencingDeviceChanged changed -> !changed.usable();
+      case ClusterEvent.NodeUnclean _,
+          ClusterEvent.NodeFenced _,
+          ClusterEvent.FencingAttemptFailed _,
+          ClusterEvent.FencingFailed _,
+          ClusterEvent.OperationFailed _,
+          ClusterEvent.ConnectionLost _,
+          ClusterEvent.LeaseEnding _,
+          ClusterEvent.DocumentUnreadable _,
+          ClusterEvent.JoinRefused _,
+          ClusterEvent.Warned _,
+          ClusterEvent.Exiting _,
+          ClusterEvent.Halting _ ->
+          true;
+      case ClusterEvent.Joined _,
+          ClusterEvent.Leaving _,
+          ClusterEvent.Left _,
+          ClusterEvent.JoinDelayed _,
+          ClusterEvent.NodeOnline _,
+          ClusterEvent.NodeOffline _,
+          ClusterEvent.FencingRequested _,
+          ClusterEvent.DcElected _,
+          ClusterEvent.TransitionOrdered _,
+          ClusterEvent.ResourcesMoved _,
+          ClusterEvent.ResourceStarted _,
+          ClusterEvent.ResourceStopped _,
+          ClusterEvent.ResourcePromoted _,
+          ClusterEvent.ResourceDemoted _,
+          ClusterEvent.JobFailed _,
+          ClusterEvent.ConnectionRestored _ ->
+          false;
+    };
   }
 }

@@ -242,20 +242,25 @@ final class HostedJob implements JobHost {
   void tell(Effect.ToJob news) {
     Consumer<Boolean> action = cleanup;
     Consumer<Duration> given = asking;
-    if (news instanceof Effect.JobCleanedUp cleaned && action != null) {
-      threads.execute(() -> action.accept(cleaned.named()));
-    } else if (news instanceof Effect.RunPermitted permit && given != null) {
-      needsThread = true;
-      tied = permit.tied();
-      restoredAt = permit.restoredAt();
-      restoredApartAt = permit.restoredApartAt();
-      sinceLostLeases = permit.sinceLostLeases();
-      waitsEndedAt = permit.waitsEndedAt();
-      threads.execute(() -> given.accept(permit.waited()));
-    } else if (news instanceof Effect.JobPaused pause) {
-      paused = pause.paused();
-    } else if (news instanceof Effect.RunGoesOn run) {
-      goesOnNanos = run.length().toNanos();
+    switch (news) {
+      case Effect.JobCleanedUp cleaned -> {
+        if (action != null) {
+          threads.execute(() -> action.accept(cleaned.named()));
+        }
+      }
+      case Effect.RunPermitted permit -> {
+        if (given != null) {
+          needsThread = true;
+          tied = permit.tied();
+          restoredAt = permit.restoredAt();
+          restoredApartAt = permit.restoredApartAt();
+          sinceLostLeases = permit.sinceLostLeases();
+          waitsEndedAt = permit.waitsEndedAt();
+          threads.execute(() -> given.accept(permit.waited()));
+        }
+      }
+      case Effect.JobPaused pause -> paused = pause.paused();
+      case Effect.RunGoesOn run -> goesOnNanos = run.length().toNanos();
     }
   }
 }

@@ -109,18 +109,18 @@ public final class NodeCheckpoints {
   }
 
   void tell(Effect.OfCheckpoints news) {
-    if (news instanceof Effect.CheckpointsTaken next) {
-      taken.put(next.resource(), next);
-    } else if (news instanceof Effect.Saved saved) {
-      Open save = open.remove(saved.id());
-      if (save != null) {
-        save.owner().values = saved.values();
-        save.owner().turnedOff = List.of();
-        save.owner().ledger = Objects.requireNonNullElse(save.ledger(), save.owner().ledger);
-        end(save, () -> save.answer().complete(null));
+    switch (news) {
+      case Effect.CheckpointsTaken next -> taken.put(next.resource(), next);
+      case Effect.Saved saved -> {
+        Open save = open.remove(saved.id());
+        if (save != null) {
+          save.owner().values = saved.values();
+          save.owner().turnedOff = List.of();
+          save.owner().ledger = Objects.requireNonNullElse(save.ledger(), save.owner().ledger);
+          end(save, () -> save.answer().complete(null));
+        }
       }
-    } else if (news instanceof Effect.NotSaved not) {
-      fail(not.id(), not.refusal(), not.problem());
+      case Effect.NotSaved not -> fail(not.id(), not.refusal(), not.problem());
     }
   }
 

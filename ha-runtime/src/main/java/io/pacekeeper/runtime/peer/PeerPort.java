@@ -198,14 +198,17 @@ public final class PeerPort implements AutoCloseable {
 
   /** Carries out an effect without blocking. Only the loop calls this method. */
   public void execute(Effect.OfPeers effect) {
-    if (effect instanceof Effect.UsePeers use) {
-      wanted = use;
-      changed = true;
-      selector.wakeup();
-    } else if (effect instanceof Effect.ToPeer send) {
-      PeerLink link = byIncarnation.get(send.message().to());
-      if (link != null) {
-        link.send(send.message(), channel);
+    switch (effect) {
+      case Effect.UsePeers use -> {
+        wanted = use;
+        changed = true;
+        selector.wakeup();
+      }
+      case Effect.ToPeer send -> {
+        PeerLink link = byIncarnation.get(send.message().to());
+        if (link != null) {
+          link.send(send.message(), channel);
+        }
       }
     }
   }

@@ -73,7 +73,8 @@ public final class WarmUp<T> {
     read = documents;
   }
 
-  public void pass(PreparedDeath<T> plan) {
+  /** Practises once, and returns the report, whose steps must not be carried out. */
+  public DeathReport<T> pass(PreparedDeath<T> plan) {
     DeathReport<T> report = new DeathReport<>(sample(), encoder, 0, 0);
     report.begin(plan, Instant.now());
     report.read(read, Instant.now());
@@ -83,6 +84,7 @@ public final class WarmUp<T> {
       // companion has little heap.
       read = Map.of();
     }
+    return report;
   }
 
   private DeathCertificate sample() {

@@ -147,26 +147,27 @@ final class ClientConnection {
     if (!open) {
       return;
     }
-    if (request instanceof Effect.Watch watch) {
-      watched = watch.interest();
-    } else if (!isServed()) {
-      if (stalled.isEmpty() && isAnsweredAlone(request)) {
+    switch (request) {
+      case Effect.Watch watch -> watched = watch.interest();
+      case Effect.ToLayer _ when !isServed() -> {
+        if (stalled.isEmpty() && isAnsweredAlone(request)) {
+          answers.add(new Answer(request, 0, null));
+          answer();
+        } else {
+          stalled.add(request);
+        }
+      }
+      case Effect.LeaseHeld _ -> throw new IllegalArgumentException("unhandled effect: " + request);
+      case Effect.Commit commit -> receive(commit);
+      case Effect.Read _ -> {
+        long newest = conditions.syncIsStale() ? 0 : store.zxid();
+        answers.add(new Answer(request, newest, null));
+        answer();
+      }
+      case Effect.Refresh _ -> {
         answers.add(new Answer(request, 0, null));
         answer();
-      } else {
-        stalled.add(request);
       }
-    } else if (request instanceof Effect.Commit commit) {
-      receive(commit);
-    } else if (request instanceof Effect.Read) {
-      long newest = conditions.syncIsStale() ? 0 : store.zxid();
-      answers.add(new Answer(request, newest, null));
-      answer();
-    } else if (request instanceof Effect.Refresh) {
-      answers.add(new Answer(request, 0, null));
-      answer();
-    } else {
-      throw new IllegalArgumentException("unhandled effect: " + request);
     }
   }
 

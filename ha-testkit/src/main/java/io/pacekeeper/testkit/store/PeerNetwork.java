@@ -62,10 +62,9 @@ public final class PeerNetwork {
 
     @Override
     public void accept(Effect.OfPeers effect) {
-      if (effect instanceof Effect.UsePeers peers) {
-        known = peers;
-      } else if (effect instanceof Effect.ToPeer sent) {
-        send(sent.message());
+      switch (effect) {
+        case Effect.UsePeers peers -> known = peers;
+        case Effect.ToPeer sent -> send(sent.message());
       }
     }
 

@@ -261,7 +261,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
           warmUp.keys().forEach(lastReadings::forget);
           warmUp.take(read(zooKeeper, warmUp.keys()));
         }
-        warmUp.pass(plan.prepared());
+        carryOut(warmUp.pass(plan.prepared()), new DeathReport.Done<>(""), 0); // Links its switch.
       } catch (IllegalStateException noAccessList) {
         throw KeeperException.create(Code.NOAUTH);
       } finally {
@@ -327,20 +327,23 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
     String problem = "ZooKeeper could not be reached";
     while (true) {
       try {
-        if (step instanceof DeathReport.Send<Op> send) {
-          step =
-              send(send.operations())
-                  ? report.committed(System.nanoTime())
-                  : report.failed(problem, false, System.nanoTime());
-        } else if (step instanceof DeathReport.Read<Op> read) {
-          LockSupport.parkNanos(read.afterNanos());
-          ZooKeeper zooKeeper = session.await(giveUpAtNanos);
-          step =
-              zooKeeper == null
-                  ? report.failed(problem, false, System.nanoTime())
-                  : decide(report, read(zooKeeper, read.keys()));
-        } else {
-          return ((DeathReport.Done<Op>) step).result();
+        switch (step) {
+          case DeathReport.Send<Op> send ->
+              step =
+                  send(send.operations())
+                      ? report.committed(System.nanoTime())
+                      : report.failed(problem, false, System.nanoTime());
+          case DeathReport.Read<Op> read -> {
+            LockSupport.parkNanos(read.afterNanos());
+            ZooKeeper zooKeeper = session.await(giveUpAtNanos);
+            step =
+                zooKeeper == null
+                    ? report.failed(problem, false, System.nanoTime())
+                    : decide(report, read(zooKeeper, read.keys()));
+          }
+          case DeathReport.Done<Op> done -> {
+            return done.result();
+          }
         }
       } catch (IOException e) {
         problem = describe(e);

@@ -8,6 +8,7 @@ import io.pacekeeper.core.policy.rule.Expression;
 import io.pacekeeper.core.policy.rule.OperationExpression;
 import io.pacekeeper.core.policy.rule.ResourceExpression;
 import io.pacekeeper.core.policy.rule.Rule;
+import io.pacekeeper.core.policy.rule.UnknownExpression;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -57,48 +58,46 @@ final class AttributeWriter {
         .put("role", rule.role())
         .put("score", rule.score())
         .put("score-attribute", rule.scoreAttribute());
-    for (Expression expression : rule.expressions()) {
-      if (expression instanceof Rule nested) {
-        rule(nested);
-      } else {
-        expression(expression, rule.id() + "-expression");
-      }
-    }
+    rule.expressions().forEach(expression -> expression(expression, rule.id() + "-expression"));
     xml.close();
   }
 
   private void expression(Expression expression, String id) {
-    if (expression instanceof AttributeExpression attribute) {
-      xml.open("expression")
-          .id(id)
-          .put("attribute", attribute.attribute())
-          .put("operation", attribute.operation())
-          .put("value", attribute.value())
-          .put("type", attribute.type())
-          .put("value-source", attribute.valueSource())
-          .close();
-    } else if (expression instanceof DateExpression date) {
-      xml.open("date_expression")
-          .id(id)
-          .put("operation", date.operation())
-          .put("start", date.start())
-          .put("end", date.end());
-      fields("duration", id, date.duration());
-      fields("date_spec", id, date.spec());
-      xml.close();
-    } else if (expression instanceof ResourceExpression resource) {
-      xml.open("rsc_expression")
-          .id(id)
-          .put("class", resource.standard())
-          .put("provider", resource.provider())
-          .put("type", resource.type())
-          .close();
-    } else if (expression instanceof OperationExpression operation) {
-      xml.open("op_expression")
-          .id(id)
-          .put("name", operation.name())
-          .put("interval", operation.interval())
-          .close();
+    switch (expression) {
+      case AttributeExpression attribute ->
+          xml.open("expression")
+              .id(id)
+              .put("attribute", attribute.attribute())
+              .put("operation", attribute.operation())
+              .put("value", attribute.value())
+              .put("type", attribute.type())
+              .put("value-source", attribute.valueSource())
+              .close();
+      case DateExpression date -> {
+        xml.open("date_expression")
+            .id(id)
+            .put("operation", date.operation())
+            .put("start", date.start())
+            .put("end", date.end());
+        fields("duration", id, date.duration());
+        fields("date_spec", id, date.spec());
+        xml.close();
+      }
+      case ResourceExpression resource ->
+          xml.open("rsc_expression")
+              .id(id)
+              .put("class", resource.standard())
+              .put("provider", resource.provider())
+              .put("type", resource.type())
+              .close();
+      case OperationExpression operation ->
+          xml.open("op_expression")
+              .id(id)
+              .put("name", operation.name())
+              .put("interval", operation.interval())
+              .close();
+      case Rule nested -> rule(nested);
+      case UnknownExpression _ -> {}
     }
   }
 

@@ -21,14 +21,11 @@ final class ConstraintWriter {
   void constraints(List<ConstraintDefinition> constraints) {
     xml.open("constraints");
     for (ConstraintDefinition constraint : constraints) {
-      if (constraint instanceof LocationDefinition location) {
-        location(location);
-      } else if (constraint instanceof ColocationDefinition colocation) {
-        colocation(colocation);
-      } else if (constraint instanceof OrderDefinition order) {
-        order(order);
-      } else if (constraint instanceof TicketDefinition ticket) {
-        ticket(ticket);
+      switch (constraint) {
+        case LocationDefinition location -> location(location);
+        case ColocationDefinition colocation -> colocation(colocation);
+        case OrderDefinition order -> order(order);
+        case TicketDefinition ticket -> ticket(ticket);
       }
       constraint.sets().forEach(this::set);
       if (constraint instanceof LocationDefinition location) {

@@ -36,16 +36,20 @@ final class ResourceWriter {
   }
 
   private void resource(ResourceDefinition resource) {
-    if (resource instanceof CloneDefinition clone) {
-      start(clone.master() ? "master" : "clone", clone);
-      resource(clone.child());
-    } else if (resource instanceof GroupDefinition group) {
-      start("group", group);
-      group.members().forEach(this::resource);
-    } else if (resource instanceof PrimitiveDefinition primitive) {
-      PrimitiveDefinition own = templates.own(primitive);
-      start("primitive", own);
-      operations(own.id(), own.operations());
+    switch (resource) {
+      case CloneDefinition clone -> {
+        start(clone.master() ? "master" : "clone", clone);
+        resource(clone.child());
+      }
+      case GroupDefinition group -> {
+        start("group", group);
+        group.members().forEach(this::resource);
+      }
+      case PrimitiveDefinition primitive -> {
+        PrimitiveDefinition own = templates.own(primitive);
+        start("primitive", own);
+        operations(own.id(), own.operations());
+      }
     }
     xml.close();
   }

@@ -42,12 +42,11 @@ final class Templates {
 
   private static void collect(
       ResourceDefinition resource, Map<String, PrimitiveDefinition> primitives) {
-    if (resource instanceof PrimitiveDefinition primitive) {
-      primitives.put(primitive.id(), primitive);
-    } else if (resource instanceof GroupDefinition group) {
-      group.members().forEach(member -> primitives.put(member.id(), member));
-    } else if (resource instanceof CloneDefinition clone) {
-      collect(clone.child(), primitives);
+    switch (resource) {
+      case PrimitiveDefinition primitive -> primitives.put(primitive.id(), primitive);
+      case GroupDefinition group ->
+          group.members().forEach(member -> primitives.put(member.id(), member));
+      case CloneDefinition clone -> collect(clone.child(), primitives);
     }
   }
 

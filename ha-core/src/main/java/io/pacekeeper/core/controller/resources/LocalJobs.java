@@ -122,28 +122,29 @@ public final class LocalJobs {
     if (service == null || !service.isPossiblyActive() || !service.holds(news.token())) {
       return;
     }
-    if (news instanceof Input.JobWarns warns) {
-      warnings.compute(service, (job, former) -> warns.text().isEmpty() ? null : warns.text());
-      table.markChanged();
-    } else if (news instanceof Input.JobHasOpenTimes open) {
-      openTimes.put(service, open.count());
-    } else if (news instanceof Input.JobFailed run) {
-      table.out.publish(
-          new ClusterEvent.JobFailed(
-              table.node, service.id, run.dueTime(), run.error(), run.timedOut()));
-    } else if (news instanceof Input.StopAwaitsRun awaits) {
-      awaited.put(service, awaits.dueTime());
-    } else if (news instanceof Input.JobAsksForRestart) {
-      restart(service, now, given);
-    } else if (news instanceof Input.PermitAsked asked) {
-      pools.compute(service, (job, former) -> asked.pool());
-      asking.put(service, null);
-    } else if (news instanceof Input.PermitReturned) {
-      endPermit(service);
-      service.setIdleJob(true);
-      if (service.setInRun(false)) {
-        moving.put(service, now.nanos() + FOR_THE_MOVE);
+    switch (news) {
+      case Input.JobWarns warns -> {
+        warnings.compute(service, (job, former) -> warns.text().isEmpty() ? null : warns.text());
         table.markChanged();
+      }
+      case Input.JobHasOpenTimes open -> openTimes.put(service, open.count());
+      case Input.JobFailed run ->
+          table.out.publish(
+              new ClusterEvent.JobFailed(
+                  table.node, service.id, run.dueTime(), run.error(), run.timedOut()));
+      case Input.StopAwaitsRun awaits -> awaited.put(service, awaits.dueTime());
+      case Input.JobAsksForRestart _ -> restart(service, now, given);
+      case Input.PermitAsked asked -> {
+        pools.compute(service, (job, former) -> asked.pool());
+        asking.put(service, null);
+      }
+      case Input.PermitReturned _ -> {
+        endPermit(service);
+        service.setIdleJob(true);
+        if (service.setInRun(false)) {
+          moving.put(service, now.nanos() + FOR_THE_MOVE);
+          table.markChanged();
+        }
       }
     }
   }

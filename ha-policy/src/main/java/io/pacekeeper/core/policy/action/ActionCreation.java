@@ -33,16 +33,16 @@ public final class ActionCreation {
   }
 
   private void create(WorkingResource resource) {
-    if (resource instanceof WorkingPrimitive primitive) {
-      PrimitiveActions.create(working, primitive);
-      BlockedStart blocked = primitive.whyStartIsBlocked();
-      if (blocked != null) {
-        primitive.actions().forEach(action -> dropIfActivating(action, blocked));
+    switch (resource) {
+      case WorkingPrimitive primitive -> {
+        PrimitiveActions.create(working, primitive);
+        BlockedStart blocked = primitive.whyStartIsBlocked();
+        if (blocked != null) {
+          primitive.actions().forEach(action -> dropIfActivating(action, blocked));
+        }
       }
-    } else if (resource instanceof WorkingGroup group) {
-      createGroup(group);
-    } else if (resource instanceof WorkingClone clone) {
-      createClone(clone);
+      case WorkingGroup group -> createGroup(group);
+      case WorkingClone clone -> createClone(clone);
     }
   }
 

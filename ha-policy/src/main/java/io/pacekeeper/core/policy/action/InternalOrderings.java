@@ -44,12 +44,10 @@ public final class InternalOrderings {
   }
 
   private void add(WorkingResource resource) {
-    if (resource instanceof WorkingPrimitive primitive) {
-      addPrimitive(primitive);
-    } else if (resource instanceof WorkingGroup group) {
-      addGroup(group);
-    } else if (resource instanceof WorkingClone clone) {
-      addClone(clone);
+    switch (resource) {
+      case WorkingPrimitive primitive -> addPrimitive(primitive);
+      case WorkingGroup group -> addGroup(group);
+      case WorkingClone clone -> addClone(clone);
     }
   }
 

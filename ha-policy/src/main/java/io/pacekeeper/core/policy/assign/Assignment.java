@@ -149,17 +149,22 @@ public final class Assignment {
 
   private @Nullable WorkingNode end(AssignmentFrame step) {
     WorkingResource resource = step.resource();
-    WorkingNode node = null;
-    if (resource instanceof WorkingPrimitive primitive) {
-      mergeDependents(step, false);
-      primitives.choose(primitive, step.prefer(), step.trial());
-      node = primitive.assigned();
-    } else if (resource instanceof WorkingGroup group) {
-      groups.settle(group);
-      node = group.colocated() ? step.node() : null;
-    } else if (resource instanceof WorkingClone clone) {
-      clones.assign(clone);
-    }
+    WorkingNode node =
+        switch (resource) {
+          case WorkingPrimitive primitive -> {
+            mergeDependents(step, false);
+            primitives.choose(primitive, step.prefer(), step.trial());
+            yield primitive.assigned();
+          }
+          case WorkingGroup group -> {
+            groups.settle(group);
+            yield group.colocated() ? step.node() : null;
+          }
+          case WorkingClone clone -> {
+            clones.assign(clone);
+            yield null;
+          }
+        };
     resource.clear(ResourceFlag.ASSIGNING);
     return node;
   }

@@ -33,14 +33,11 @@ public final class Constraints {
       if (!now.holdsAny(constraint.lifetime())) {
         continue;
       }
-      if (constraint instanceof LocationDefinition location) {
-        locations.unpack(location);
-      } else if (constraint instanceof ColocationDefinition colocation) {
-        colocations.unpack(colocation);
-      } else if (constraint instanceof OrderDefinition order) {
-        orders.unpack(order);
-      } else if (constraint instanceof TicketDefinition ticket) {
-        tickets.unpack(ticket);
+      switch (constraint) {
+        case LocationDefinition location -> locations.unpack(location);
+        case ColocationDefinition colocation -> colocations.unpack(colocation);
+        case OrderDefinition order -> orders.unpack(order);
+        case TicketDefinition ticket -> tickets.unpack(ticket);
       }
     }
   }

@@ -59,18 +59,18 @@ final class ResourceText {
   }
 
   void add(WorkingResource resource, int depth) {
-    if (resource instanceof WorkingPrimitive primitive) {
-      items.item(depth, primitive(primitive));
-    } else if (resource instanceof WorkingClone clone) {
-      new CloneText(working, this, pending).add(clone, depth);
-    } else if (resource instanceof WorkingGroup group) {
-      List<String> flags = new ArrayList<>();
-      if (StatusText.disabled(group)) {
-        flags.add("disabled");
+    switch (resource) {
+      case WorkingPrimitive primitive -> items.item(depth, primitive(primitive));
+      case WorkingClone clone -> new CloneText(working, this, pending).add(clone, depth);
+      case WorkingGroup group -> {
+        List<String> flags = new ArrayList<>();
+        if (StatusText.disabled(group)) {
+          flags.add("disabled");
+        }
+        addManagement(flags, group);
+        items.item(depth, "Resource Group: " + group.id() + SimulationText.flags(flags) + ":");
+        group.children().forEach(member -> add(member, depth + 1));
       }
-      addManagement(flags, group);
-      items.item(depth, "Resource Group: " + group.id() + SimulationText.flags(flags) + ":");
-      group.children().forEach(member -> add(member, depth + 1));
     }
   }
 

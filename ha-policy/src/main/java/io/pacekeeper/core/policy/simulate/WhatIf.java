@@ -242,14 +242,12 @@ public record WhatIf(PolicyInput input, List<String> lines) {
   private static @Nullable PrimitiveDefinition primitive(
       List<? extends ResourceDefinition> resources, String id) {
     for (ResourceDefinition resource : resources) {
-      PrimitiveDefinition found = null;
-      if (resource instanceof PrimitiveDefinition primitive) {
-        found = primitive.id().equals(id) ? primitive : null;
-      } else if (resource instanceof GroupDefinition group) {
-        found = primitive(group.members(), id);
-      } else if (resource instanceof CloneDefinition clone) {
-        found = primitive(List.of(clone.child()), id);
-      }
+      PrimitiveDefinition found =
+          switch (resource) {
+            case PrimitiveDefinition primitive -> primitive.id().equals(id) ? primitive : null;
+            case GroupDefinition group -> primitive(group.members(), id);
+            case CloneDefinition clone -> primitive(List.of(clone.child()), id);
+          };
       if (found != null) {
         return found;
       }

@@ -119,13 +119,14 @@ final class SimulatedDeathReporter implements DeathReporter {
 
   private void carryOut(DeathReport.Step<Transaction> step) {
     request++;
-    if (step instanceof DeathReport.Send<Transaction> send) {
-      ask(new Effect.Commit(request, together(send.operations())));
-    } else if (step instanceof DeathReport.Read<Transaction> read) {
-      timeline.after(
-          read.afterNanos(), () -> ask(new Effect.Read(request, new Effect.Interest(node, false))));
-    } else if (step instanceof DeathReport.Done<Transaction> done) {
-      finish(done.result());
+    switch (step) {
+      case DeathReport.Send<Transaction> send ->
+          ask(new Effect.Commit(request, together(send.operations())));
+      case DeathReport.Read<Transaction> read ->
+          timeline.after(
+              read.afterNanos(),
+              () -> ask(new Effect.Read(request, new Effect.Interest(node, false))));
+      case DeathReport.Done<Transaction> done -> finish(done.result());
     }
   }
 
