@@ -1,9 +1,11 @@
 package io.pacekeeper.core.admin;
 
 import com.google.common.collect.Sets;
+import io.pacekeeper.api.ClonePolicy;
 import io.pacekeeper.api.ClusterStatus.Activity;
 import io.pacekeeper.api.ClusterStatus.FailedOperation;
 import io.pacekeeper.api.ClusterStatus.Phase;
+import io.pacekeeper.api.ResourceDefinition;
 import io.pacekeeper.api.internal.RunWatch;
 import io.pacekeeper.core.cib.NodeState;
 import io.pacekeeper.core.document.DocumentKey;
@@ -27,6 +29,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -227,7 +230,25 @@ public final class Aftermath {
         places.put(id, current);
       }
     }
+    subjects.stream()
+        .flatMap(this::leftStopped)
+        .forEach(id -> places.put(id, Whereabouts.of(List.<Activity>of())));
     return places;
+  }
+
+  /** Returns the shards that do not run, if the change has started the first of their service. */
+  private Stream<String> leftStopped(String name) {
+    ResourceDefinition definition = now.cib().resources().get(name);
+    ClonePolicy cloning = definition == null ? null : definition.cloning();
+    if (cloning == null
+        || !cloning.globallyUnique()
+        || !before.observed().activitiesOf(name).isEmpty()
+        || now.observed().activitiesOf(name).isEmpty()) {
+      return Stream.empty();
+    }
+    return IntStream.range(0, cloning.max())
+        .mapToObj(number -> InstanceName.of(name, number))
+        .filter(id -> active(now, id).isEmpty());
   }
 
   private List<InterruptedRun> interruptedRuns(RunWatch.Provider runs) {

@@ -270,6 +270,29 @@ class ChangeOutcomesTest {
   }
 
   @Test
+  void anEnableNamesTheShardsThatStayStopped() {
+    Resource tenants = service("tenant", "any").shards(4).utilization("cpu", 1).build();
+    cluster.start(node -> node.capacity("cpu", 1).resource(tenants));
+    cluster.advance(ofSeconds(30));
+    admin.disable("tenant").applyAndWait(WAIT);
+    admin.setProperty("placement-strategy", "utilization").applyAndWait(WAIT);
+
+    assertThat(admin.enable("tenant").applyAndWait(WAIT).messages())
+        .anySatisfy(line -> assertThat(line).contains("now stopped: tenant:3"));
+  }
+
+  @Test
+  void anEnableWaitsForAllShardsUnderABatchLimit() {
+    start(node -> List.of(service("tenant", node).shards(6)));
+    admin.disable("tenant").applyAndWait(WAIT);
+    admin.setProperty("batch-limit", "1").applyAndWait(WAIT);
+
+    assertThat(admin.enable("tenant").applyAndWait(WAIT).messages())
+        .anySatisfy(line -> assertThat(line).contains("tenant:5"))
+        .noneSatisfy(line -> assertThat(line).contains("stopped"));
+  }
+
+  @Test
   void aDrainSaysWhereItsServicesRunNow() {
     start(this::mail);
     broken.add("start mail@node2");
