@@ -25,13 +25,15 @@ final class CompanionCommand {
           "-XX:TieredStopAtLevel=1",
           "-XX:-UsePerfData",
           "-XX:+ExitOnOutOfMemoryError",
-          // Other JVMs than HotSpot may lack the next three options.
+          // Other JVMs than HotSpot may lack the next four options.
           "-XX:+IgnoreUnrecognizedVMOptions",
           // Java would move its class archive to a random address, and so copy all of its pages.
           "-XX:+UnlockDiagnosticVMOptions",
           "-XX:ArchiveRelocationMode=0",
           // Give the memory that the compiler has freed back to the system.
           "-XX:TrimNativeHeapInterval=5000",
+          // Without glibc, as on Alpine, Java would warn that it cannot do that.
+          "-Xlog:trimnative=off",
           LaunchMechanism.OPTION,
           // With TLS, Java would warn about Netty in the application's output. Unlike
           // --enable-native-access, these options keep Java's own class archive fully usable.

@@ -29,6 +29,7 @@ final class LateReporter implements DeathReporter {
   private final BiConsumer<Duration, Runnable> timer;
   private final Supplier<DeathReporter> opened = Suppliers.memoize(this::create);
   private volatile @Nullable Log log;
+  private volatile @Nullable String explanation;
 
   // Only the thread that watches the JVM uses these two.
   private boolean joined;
@@ -88,17 +89,26 @@ final class LateReporter implements DeathReporter {
 
   @Override
   public void explain(String how) {
-    opened.get().explain(how);
+    explanation = how; // The caller still has to announce the end, and must not wait for classes.
+  }
+
+  private DeathReporter explained() {
+    DeathReporter ready = opened.get();
+    String how = explanation;
+    if (how != null) {
+      ready.explain(how);
+    }
+    return ready;
   }
 
   @Override
   public String confirm(String incarnation, long giveUpAtNanos) {
-    return opened.get().confirm(incarnation, giveUpAtNanos);
+    return explained().confirm(incarnation, giveUpAtNanos);
   }
 
   @Override
   public String confirm(String incarnation, LeaseDocument.Host host, long giveUpAtNanos) {
-    return opened.get().confirm(incarnation, host, giveUpAtNanos);
+    return explained().confirm(incarnation, host, giveUpAtNanos);
   }
 
   @Override

@@ -33,6 +33,11 @@ class LateReporterTest {
       }
 
       @Override
+      public void explain(String how) {
+        calls.add("explain " + how);
+      }
+
+      @Override
       public String confirm(String incarnation, long giveUpAtNanos) {
         calls.add("confirm " + incarnation);
         return "reported";
@@ -84,6 +89,15 @@ class LateReporterTest {
 
     assertThat(late.confirm("i1", 0)).isEqualTo("reported");
     assertThat(calls).endsWith("set sslmode", "set password", "open", "confirm i1");
+  }
+
+  @Test
+  void theReasonOfADeathIsKeptUntilItsReport() {
+    late.explain("halted");
+    assertThat(calls).doesNotContain("open");
+
+    late.confirm("i1", 0);
+    assertThat(calls).endsWith("open", "explain halted", "confirm i1");
   }
 
   @Test
