@@ -121,7 +121,7 @@ final class NodeMembership extends AbstractMembership {
     ControllerOptions options = settings.controllerOptions(resources);
     String cluster = settings.cluster();
     this.decisions = new DecisionThread(cluster, Scheduler::schedule);
-    this.controller = new Controller(options, IllegalTransitions.LOGGED);
+    this.controller = new Controller(options, IllegalTransitions::log);
     this.settings = settings;
     this.onDecision = onDecision;
     this.onEnd = onEnd;

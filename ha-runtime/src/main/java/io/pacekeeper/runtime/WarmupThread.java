@@ -116,7 +116,7 @@ final class WarmupThread {
   }
 
   private void play(BooleanSupplier goesOn) {
-    FailoverWarmup.play(options, layer::rehearse, goesOn, IllegalTransitions.LOGGED);
+    FailoverWarmup.play(options, layer::rehearse, goesOn, IllegalTransitions::log);
   }
 
   /** Pauses if that is due, and returns whether to go on. */

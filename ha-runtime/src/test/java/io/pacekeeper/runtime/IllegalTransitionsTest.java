@@ -41,25 +41,9 @@ class IllegalTransitionsTest {
   @Test
   @Tag("slow")
   void aUsersNodeOnlyLogsEvenWithAssertionsEnabled() throws Exception {
-    ProcessBuilder jvm = jvm();
-    jvm.environment().remove(IllegalTransitions.FILE_VARIABLE);
-
-    assertThat(outputOf(jvm))
+    assertThat(outputOf(jvm()))
         .containsPattern("ERROR.*" + ILLEGAL + ": the node goes on")
-        .contains("NodeLifecycle.enter", "the service is active: true")
-        .contains("the simulator's handler threw")
-        .doesNotContain("the node's handler threw");
-  }
-
-  @Test
-  @Tag("slow")
-  void aNodeOfThisBuildThrowsAndLeavesAFileEvenIfTheErrorIsCaught() throws Exception {
-    Path file = folder.resolve("illegal-transitions.txt");
-    ProcessBuilder jvm = jvm();
-    jvm.environment().put(IllegalTransitions.FILE_VARIABLE, file.toString());
-
-    assertThat(outputOf(jvm)).contains("the node's handler threw");
-    assertThat(file).content().contains(ILLEGAL, "NodeLifecycle.enter", "in the simulator");
+        .contains("NodeLifecycle.enter", "the service is active: true");
   }
 
   private static ProcessBuilder jvm() {
@@ -109,22 +93,12 @@ class IllegalTransitionsTest {
         current.setAccessible(true);
         NodeLifecycle lifecycle = field(field(current.invoke(node), "controller"), "lifecycle");
 
-        attempt("the node's handler", () -> lifecycle.enter(NodeLifecycle.Phase.JOINED));
-        attempt(
-            "the simulator's handler", () -> IllegalTransitions.FATAL.accept("in the simulator"));
+        lifecycle.enter(NodeLifecycle.Phase.JOINED);
         System.out.println("the service is active: " + node.isActive("ledger"));
       }
       // The background log keeps the order of its lines, so the earlier ones are written by then.
       new BackgroundLog(JoinsTwice.class).error("flushed");
       logged.await();
-    }
-
-    private static void attempt(String who, Runnable step) {
-      try {
-        step.run();
-      } catch (AssertionError e) {
-        System.out.println(who + " threw");
-      }
     }
   }
 }

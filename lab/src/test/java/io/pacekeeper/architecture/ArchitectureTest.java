@@ -28,7 +28,6 @@ import io.pacekeeper.core.cib.AddedConstraint;
 import io.pacekeeper.core.cib.DefinitionChanges;
 import io.pacekeeper.core.controller.ControllerOptions;
 import io.pacekeeper.core.controller.engine.Controller;
-import io.pacekeeper.runtime.IllegalTransitions;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -164,13 +163,9 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideInAnyPackage(CORE, RUNTIME, TESTKIT, STORE, ZOOKEEPER, POSTGRESQL, SPRING, CLI)
-        .and()
-        .doNotBelongToAnyOf(IllegalTransitions.class)
         .should()
         .callConstructor(Controller.class, ControllerOptions.class)
-        .orShould()
-        .accessField(IllegalTransitions.class, "FATAL")
-        .because("outside of this build, an illegal transition is only logged")
+        .because("outside of the simulator, an illegal transition is only logged")
         .check(CLASSES);
   }
 

@@ -132,7 +132,7 @@ final class TestMembership extends AbstractMembership {
                 setup.fencing().definition(),
                 setup.options())
             .withDeviceActions(DeviceActions.of(setup.fencing().devices()));
-    this.controller = new Controller(options, IllegalTransitions.LOGGED);
+    this.controller = new Controller(options, IllegalTransitions::log);
     this.loop =
         new NodeLoop(
             controller,

@@ -6,7 +6,6 @@ import io.pacekeeper.core.controller.Effect;
 import io.pacekeeper.core.controller.Input;
 import io.pacekeeper.core.controller.engine.Controller;
 import io.pacekeeper.core.scheduler.SchedulerDecision;
-import io.pacekeeper.runtime.IllegalTransitions;
 import io.pacekeeper.runtime.LocalView;
 import io.pacekeeper.runtime.NodeLoop;
 import io.pacekeeper.simulator.invariant.Happening;
@@ -76,7 +75,7 @@ public final class SimulatedProcess {
     PeerNetwork.Port port = cluster.peers().network().port(this.node, timeline);
     this.loop =
         new NodeLoop(
-            new Controller(options, IllegalTransitions.FATAL),
+            new Controller(options),
             new NodeLoop.Handlers(
                 layer,
                 cluster.runnerOf(this),
