@@ -58,8 +58,11 @@ final class RunningAgent implements ResourceAgent {
     // By this name the node finds a body that has called System.exit, or that it halts for.
     String number =
         activation.instance() == 0 ? "" : ":".concat(Integer.toString(activation.instance()));
-    Thread runner = new Thread(running, "ha-resource-" + activation.resource().concat(number));
-    runner.setDaemon(true);
+    Thread runner =
+        Thread.ofPlatform()
+            .name("ha-resource-" + activation.resource().concat(number))
+            .daemon()
+            .unstarted(running);
     runner.setUncaughtExceptionHandler((dying, e) -> reportDeath(activation));
     if (activation instanceof BodyHost host) {
       host.whenEndIsTold(() -> endIsTold(runner));

@@ -42,11 +42,7 @@ final class DecisionThread implements AutoCloseable {
             KEEP_IDLE.toNanos(),
             TimeUnit.NANOSECONDS,
             new LinkedBlockingQueue<>(),
-            task -> {
-              Thread created = new Thread(task, name);
-              created.setDaemon(true);
-              return created;
-            });
+            Thread.ofPlatform().name(name).daemon().factory());
     thread.allowCoreThreadTimeOut(true);
     return thread;
   }

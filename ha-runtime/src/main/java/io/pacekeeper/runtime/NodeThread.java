@@ -42,8 +42,8 @@ final class NodeThread {
     this.clock = clock;
     this.watchdog = watchdog;
     this.ended = ended;
-    this.thread = new Thread(this::run, "ha-" + cluster + "-controller");
-    thread.setDaemon(true);
+    this.thread =
+        Thread.ofPlatform().name("ha-" + cluster + "-controller").daemon().unstarted(this::run);
   }
 
   void start(NodeLoop driven) {

@@ -117,9 +117,7 @@ final class RecentClusterStatus {
         };
     Attempt next = new Attempt(new FutureTask<>(making), now.nanos(), documents);
     try {
-      Thread thread = new Thread(next.task(), "ha-" + cluster + "-status");
-      thread.setDaemon(true);
-      thread.start();
+      Thread.ofPlatform().name("ha-" + cluster + "-status").daemon().start(next.task());
       newest = next;
     } catch (OutOfMemoryError noThread) {
       // The caller finds the status late. A health check that throws would get the JVM restarted.

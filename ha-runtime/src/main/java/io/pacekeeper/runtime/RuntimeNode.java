@@ -213,9 +213,7 @@ final class RuntimeNode extends AbstractNode<NodeMembership> {
   private void closeSoon() {
     if (beginClosing()) {
       try {
-        Thread closer = new Thread(ender, "ha-" + settings.cluster() + "-close");
-        closer.setDaemon(true);
-        closer.start();
+        Thread.ofPlatform().name("ha-" + settings.cluster() + "-close").daemon().start(ender);
       } catch (OutOfMemoryError e) {
         // There is no thread. The caller may be the last one who knows that the node has to end.
         ender.run();

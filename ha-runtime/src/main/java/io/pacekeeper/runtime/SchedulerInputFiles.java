@@ -82,11 +82,7 @@ final class SchedulerInputFiles implements Consumer<SchedulerDecision>, AutoClos
             KEEP_IDLE_SECONDS,
             TimeUnit.SECONDS,
             new ArrayBlockingQueue<>(CAPACITY),
-            task -> {
-              Thread thread = new Thread(task, "ha-" + cluster + "-inputs");
-              thread.setDaemon(true);
-              return thread;
-            },
+            Thread.ofPlatform().name("ha-" + cluster + "-inputs").daemon().factory(),
             this::makeRoom);
     writer.allowCoreThreadTimeOut(true);
   }

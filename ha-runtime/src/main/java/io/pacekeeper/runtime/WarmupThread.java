@@ -77,8 +77,8 @@ final class WarmupThread {
   void begin() {
     pace = new WarmupPace(System.nanoTime());
     try {
-      Thread thread = new Thread(this::run, "ha-" + cluster + "-warmup");
-      thread.setDaemon(true);
+      Thread thread =
+          Thread.ofPlatform().name("ha-" + cluster + "-warmup").daemon().unstarted(this::run);
       running = thread;
       thread.start();
     } catch (OutOfMemoryError e) {

@@ -1,6 +1,5 @@
 package io.pacekeeper.store;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import io.pacekeeper.api.HaException;
 import io.pacekeeper.api.ServiceLocation;
 import io.pacekeeper.core.controller.Effect.Interest;
@@ -50,10 +49,7 @@ public final class ClientLocator implements AutoCloseable {
     this.threads =
         new ScheduledThreadPoolExecutor(
             3,
-            new ThreadFactoryBuilder()
-                .setDaemon(true)
-                .setNameFormat("ha-" + client.cluster() + "-locate-%d")
-                .build());
+            Thread.ofPlatform().name("ha-" + client.cluster() + "-locate-", 0).daemon().factory());
     threads.setRemoveOnCancelPolicy(true);
     this.listeners = new LocationListeners(client.cluster(), id -> known.find(id), threads);
   }

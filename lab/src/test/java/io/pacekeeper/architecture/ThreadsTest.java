@@ -205,6 +205,12 @@ class ThreadsTest {
           || owner.isAssignableTo(Timer.class)
           || (owner.isAssignableTo(ExecutorService.class) && !isGivenThreads);
     }
+    if (owner.isAssignableTo(Thread.Builder.class)) {
+      return name.matches("start|unstarted|factory");
+    }
+    if (owner.isEquivalentTo(Thread.class) && name.equals("startVirtualThread")) {
+      return true;
+    }
     boolean pooled =
         owner.isEquivalentTo(Executors.class)
             || owner.isEquivalentTo(ForkJoinPool.class)

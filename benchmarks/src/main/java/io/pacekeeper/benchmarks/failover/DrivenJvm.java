@@ -35,9 +35,7 @@ public final class DrivenJvm implements AutoCloseable {
     this.name = name;
     this.process = process;
     this.input = new OutputStreamWriter(process.getOutputStream(), UTF_8);
-    Thread reader = new Thread(this::read, "output of " + name);
-    reader.setDaemon(true);
-    reader.start();
+    Thread.ofPlatform().name("output of " + name).daemon().start(this::read);
   }
 
   /**

@@ -26,9 +26,7 @@ public final class EnsembleServer {
 
   /** Takes the server's configuration file. */
   public static void main(String[] args) {
-    Thread parent = new Thread(EnsembleServer::awaitParent, "parent");
-    parent.setDaemon(true);
-    parent.start();
+    Thread.ofPlatform().name("parent").daemon().start(EnsembleServer::awaitParent);
     QuorumPeerMain.main(args);
   }
 

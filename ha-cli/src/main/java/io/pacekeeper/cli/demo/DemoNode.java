@@ -80,19 +80,17 @@ public final class DemoNode {
   }
 
   private static void haltWithParent() {
-    Thread watch =
-        new Thread(
-            () -> {
-              try {
-                System.in.transferTo(OutputStream.nullOutputStream());
-              } catch (IOException e) {
-                // Treat an error as the end of the input.
-              }
-              Runtime.getRuntime().halt(1);
-            },
-            "demo-parent");
-    watch.setDaemon(true);
-    watch.start();
+    Thread.ofPlatform()
+        .name("demo-parent")
+        .daemon()
+        .start(() -> {
+          try {
+            System.in.transferTo(OutputStream.nullOutputStream());
+          } catch (IOException e) {
+            // Treat an error as the end of the input.
+          }
+          Runtime.getRuntime().halt(1);
+        });
   }
 
   /** A service that records when it starts and stops, and is sick while a file exists. */

@@ -58,9 +58,7 @@ public final class PodLabel {
   public static void follow(HaNode node, String service)
       throws IOException, GeneralSecurityException {
     PodLabel label = new PodLabel(node, service, SERVER, ACCOUNT);
-    Thread thread = new Thread(label::run, "pod-label");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().name("pod-label").daemon().start(label::run);
   }
 
   private void run() {

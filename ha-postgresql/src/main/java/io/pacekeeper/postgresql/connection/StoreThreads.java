@@ -5,9 +5,7 @@ package io.pacekeeper.postgresql.connection;
 public interface StoreThreads {
   StoreThreads DAEMONS =
       (purpose, work) -> {
-        Thread thread = new Thread(work, "ha-postgresql-" + purpose);
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("ha-postgresql-" + purpose).daemon().start(work);
       };
 
   void start(String purpose, Runnable work);

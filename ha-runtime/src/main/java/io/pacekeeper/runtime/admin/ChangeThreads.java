@@ -17,9 +17,7 @@ final class ChangeThreads {
   private ChangeThreads() {}
 
   static void start(Runnable work) {
-    Thread thread = new Thread(work, "ha-change");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().name("ha-change").daemon().start(work);
   }
 
   /**

@@ -60,9 +60,7 @@ final class CompanionDeadline {
         new Thread(
             () -> exitMessage.accept("it ends, because its work has not finished in time"),
             "companion-last-words");
-    Thread watcher = new Thread(() -> run(messageWriter), "companion-deadline");
-    watcher.setDaemon(true);
-    watcher.start();
+    Thread.ofPlatform().name("companion-deadline").daemon().start(() -> run(messageWriter));
   }
 
   private void run(Thread messageWriter) {

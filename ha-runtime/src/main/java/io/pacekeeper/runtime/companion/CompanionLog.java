@@ -26,7 +26,8 @@ final class CompanionLog implements AutoCloseable {
 
   private final Path file;
   private final Consumer<String> warnings;
-  private final Thread writer = new Thread(this::run, "companion-log");
+  private final Thread writer =
+      Thread.ofPlatform().name("companion-log").daemon().unstarted(this::run);
 
   /** The log lines that wait to be written. An empty value ends the writer thread. */
   private final BlockingQueue<Optional<String>> lines = new ArrayBlockingQueue<>(CAPACITY);
@@ -40,7 +41,6 @@ final class CompanionLog implements AutoCloseable {
   CompanionLog(Path file, Consumer<String> warnings) {
     this.file = file;
     this.warnings = warnings;
-    writer.setDaemon(true);
     writer.start();
   }
 

@@ -169,8 +169,11 @@ public final class CompanionProcess implements OuterWatchdog {
     this.launch = launch;
     this.timeouts = timeouts;
     this.listener = listener;
-    this.thread = new Thread(new RestartingRunnable(this::run), "ha-" + cluster + "-companion");
-    thread.setDaemon(true);
+    this.thread =
+        Thread.ofPlatform()
+            .name("ha-" + cluster + "-companion")
+            .daemon()
+            .unstarted(new RestartingRunnable(this::run));
   }
 
   /**
@@ -345,9 +348,10 @@ public final class CompanionProcess implements OuterWatchdog {
       ChildProcess begun = new ChildProcess(process);
       // Send the settings on the reader thread, because the write blocks if the companion does not
       // read its pipe.
-      Thread reader = new Thread(() -> sendSettingsAndRead(begun, handshake), readerThreadName);
-      reader.setDaemon(true);
-      reader.start();
+      Thread.ofPlatform()
+          .name(readerThreadName)
+          .daemon()
+          .start(() -> sendSettingsAndRead(begun, handshake));
       return begun;
     } catch (RuntimeException | Error e) {
       process.destroyForcibly();

@@ -168,9 +168,7 @@ public final class CompanionProgram {
    * death. A separate thread does that, so that the JVM's messages are still answered immediately.
    */
   private static void rehearse(WatchedProcess target) {
-    Thread rehearsal = new Thread(target::rehearse, "companion-rehearsal");
-    rehearsal.setDaemon(true);
-    rehearsal.start();
+    Thread.ofPlatform().name("companion-rehearsal").daemon().start(target::rehearse);
   }
 
   /**

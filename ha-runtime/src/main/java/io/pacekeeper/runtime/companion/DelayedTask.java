@@ -7,18 +7,16 @@ final class DelayedTask {
   private DelayedTask() {}
 
   static void start(Duration delay, Runnable task) {
-    Thread thread =
-        new Thread(
-            () -> {
-              try {
-                Thread.sleep(delay);
-                task.run();
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-            },
-            "companion-delay");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform()
+        .name("companion-delay")
+        .daemon()
+        .start(() -> {
+          try {
+            Thread.sleep(delay);
+            task.run();
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+        });
   }
 }

@@ -23,7 +23,8 @@ final class KillNotice implements AutoCloseable {
   private final String halted;
   private final String ended;
   private final OutputStream stream;
-  private final Thread writer = new Thread(this::run, "companion-notice");
+  private final Thread writer =
+      Thread.ofPlatform().name("companion-notice").daemon().unstarted(this::run);
 
   /**
    * The lines that wait to be written to the standard error: at most two, and then an empty value
@@ -37,7 +38,6 @@ final class KillNotice implements AutoCloseable {
     this.halted = "Pacekeeper has halted this JVM, process " + pid + ": ";
     this.ended = "Pacekeeper's companion has found this JVM gone, process " + pid + ": ";
     this.stream = stream;
-    writer.setDaemon(true);
     writer.start();
   }
 

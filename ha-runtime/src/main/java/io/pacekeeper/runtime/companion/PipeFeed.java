@@ -44,8 +44,7 @@ final class PipeFeed implements CompanionWatch.Feed {
     // Check that the pipe can be opened for writing, but write nothing. The pipe may be full, and
     // nobody reads from it before this constructor returns.
     new FileOutputStream(path).close();
-    this.clock = new Thread(this::runClock, "companion-clock");
-    clock.setDaemon(true);
+    this.clock = Thread.ofPlatform().name("companion-clock").daemon().unstarted(this::runClock);
     clock.setUncaughtExceptionHandler((thread, e) -> onFailure.accept(new IOException(e)));
     clock.start();
   }

@@ -70,7 +70,6 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
     this.version = version;
     this.scripts = List.copyOf(scripts);
     this.clock = clock;
-    AtomicLong number = new AtomicLong();
     this.executor =
         new ThreadPoolExecutor(
             threads,
@@ -78,12 +77,7 @@ public final class AlertRunner implements ClusterListener, AutoCloseable {
             KEEP_IDLE_SECONDS,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(CAPACITY),
-            task -> {
-              Thread thread =
-                  new Thread(task, "ha-" + cluster + "-alert-" + number.incrementAndGet());
-              thread.setDaemon(true);
-              return thread;
-            },
+            Thread.ofPlatform().name("ha-" + cluster + "-alert-", 1).daemon().factory(),
             this::makeRoom);
     executor.allowCoreThreadTimeOut(true);
   }

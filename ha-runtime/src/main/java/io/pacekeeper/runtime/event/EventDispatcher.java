@@ -73,8 +73,11 @@ public final class EventDispatcher implements Consumer<ClusterEvent>, AutoClosea
     this.log = log;
     this.cluster = log.cluster();
     this.others = others;
-    this.thread = new Thread(new RestartingRunnable(this::run), "ha-" + cluster + "-events");
-    thread.setDaemon(true);
+    this.thread =
+        Thread.ofPlatform()
+            .name("ha-" + cluster + "-events")
+            .daemon()
+            .unstarted(new RestartingRunnable(this::run));
   }
 
   /**

@@ -43,8 +43,7 @@ public final class CpuThrottling implements AutoCloseable {
   CpuThrottling(String threadName, Duration lease, Path root) {
     this.limits = CpuLimit.ofThisProcess(root);
     this.leaseNanos = lease.toNanos();
-    this.thread = new Thread(this::run, threadName);
-    thread.setDaemon(true);
+    this.thread = Thread.ofPlatform().name(threadName).daemon().unstarted(this::run);
   }
 
   public void start() {

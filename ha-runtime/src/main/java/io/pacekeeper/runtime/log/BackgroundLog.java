@@ -74,9 +74,7 @@ public final class BackgroundLog {
     }
     if (WRITING.compareAndSet(false, true)) {
       try {
-        Thread thread = new Thread(BackgroundLog::write, "ha-log");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().name("ha-log").daemon().start(BackgroundLog::write);
       } catch (Throwable noThread) {
         // The line may be the only word of this shortage.
         write();

@@ -129,15 +129,13 @@ public final class Observers {
     hosted = resources;
     if (!all.isEmpty() && untold.compareAndSet(false, true)) {
       try {
-        Thread thread =
-            new Thread(
-                () -> {
-                  untold.set(false);
-                  tell(NodeObserver::resourcesChanged);
-                },
-                "ha-" + cluster + "-observers");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform()
+            .name("ha-" + cluster + "-observers")
+            .daemon()
+            .start(() -> {
+              untold.set(false);
+              tell(NodeObserver::resourcesChanged);
+            });
       } catch (OutOfMemoryError noThread) {
         // The caller is the controller, which must go on. The next call tries again.
         hosted = null;

@@ -356,7 +356,7 @@ public final class OperationThreads implements TaskThreads, AutoCloseable {
       this.call = owner.lock.newCondition();
       this.work = task;
       setDaemon(true);
-      // Some JDKs drop the application's class loader together with the thread locals.
+      // A thread that inherits no thread locals gets the system class loader.
       setContextClassLoader(currentThread().getContextClassLoader());
     }
 

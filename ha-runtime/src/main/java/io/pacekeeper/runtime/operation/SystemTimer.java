@@ -104,8 +104,8 @@ public final class SystemTimer implements ServiceTimer, AutoCloseable {
       return task;
     }
     if (!watched) {
-      Thread thread = new Thread(new RestartingRunnable(this::watch), name);
-      thread.setDaemon(true);
+      Thread thread =
+          Thread.ofPlatform().name(name).daemon().unstarted(new RestartingRunnable(this::watch));
       starter.accept(thread);
       watched = true;
     }

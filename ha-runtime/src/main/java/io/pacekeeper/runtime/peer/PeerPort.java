@@ -102,9 +102,7 @@ public final class PeerPort implements AutoCloseable {
   }
 
   private Thread newThread(Runnable work, String suffix) {
-    Thread made = new Thread(work, "ha-" + cluster + suffix);
-    made.setDaemon(true);
-    return made;
+    return Thread.ofPlatform().name("ha-" + cluster + suffix).daemon().unstarted(work);
   }
 
   /**

@@ -19,9 +19,7 @@ public final class DetachedStage {
         task -> {
           try {
             // Not the common pool, which the application can fill.
-            Thread thread = new Thread(task, "ha-stage");
-            thread.setDaemon(true);
-            thread.start();
+            Thread.ofPlatform().name("ha-stage").daemon().start(task);
           } catch (OutOfMemoryError noThread) {
             task.run(); // Otherwise the stage would report a success as a failure.
           }

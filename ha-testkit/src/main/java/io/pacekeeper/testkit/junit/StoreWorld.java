@@ -280,9 +280,7 @@ final class StoreWorld implements World {
     /** Closes the connection on a thread of its own, because that takes a while. */
     @Override
     public void close() {
-      Thread closer = new Thread(layer::close, node + "-close");
-      closer.setDaemon(true);
-      closer.start();
+      Thread.ofPlatform().name(node + "-close").daemon().start(layer::close);
     }
   }
 }

@@ -8,12 +8,7 @@ import java.util.concurrent.TimeUnit;
 public final class RealTimeline implements Timeline, AutoCloseable {
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
-          1,
-          task -> {
-            Thread made = new Thread(task, "in-memory-store");
-            made.setDaemon(true);
-            return made;
-          });
+          1, Thread.ofPlatform().name("in-memory-store").daemon().factory());
 
   @Override
   public long nanos() {

@@ -136,9 +136,7 @@ public final class ZooKeeperDeathReporter implements DeathReporter {
   @Override
   public void open(Log log) {
     Obstacles obstacles = new Obstacles(log);
-    Thread thread = new Thread(() -> stayReady(obstacles), "companion-connect");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().name("companion-connect").daemon().start(() -> stayReady(obstacles));
   }
 
   /**

@@ -161,9 +161,7 @@ public final class ConnectionTrial {
   }
 
   static void run(Runnable trial) {
-    Thread thread = new Thread(trial, "ha-zookeeper-trial");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().name("ha-zookeeper-trial").daemon().start(trial);
   }
 
   private static String tryOut(InetSocketAddress server, ZooKeeperOptions options, long seenZxid) {

@@ -220,8 +220,6 @@ public final class DedicatedSession implements AutoCloseable {
   }
 
   private static void daemon(Runnable work) {
-    Thread thread = new Thread(work, "companion-session");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().name("companion-session").daemon().start(work);
   }
 }

@@ -119,9 +119,7 @@ final class LocalNetwork implements AutoCloseable {
   }
 
   private static void begin(Runnable work) {
-    Thread thread = new Thread(work, "zookeeper-test-network");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().name("zookeeper-test-network").daemon().start(work);
   }
 
   private static void close(AutoCloseable closeable) {

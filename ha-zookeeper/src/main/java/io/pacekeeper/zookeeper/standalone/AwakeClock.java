@@ -50,10 +50,10 @@ final class AwakeClock implements Clock {
 
   /** Leaves out pauses from now on. */
   synchronized void watch(Rivals watched) {
-    Thread thread =
-        new Thread(new RestartingRunnable(() -> tickFor(watched)), "ha-standalone-clock");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform()
+        .name("ha-standalone-clock")
+        .daemon()
+        .start(new RestartingRunnable(() -> tickFor(watched)));
     readAtNanos = system.getAsLong();
     rivals = watched;
   }

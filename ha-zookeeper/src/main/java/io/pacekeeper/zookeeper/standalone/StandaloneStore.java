@@ -112,9 +112,10 @@ public final class StandaloneStore {
     }
     CompletableFuture<Running> started = new CompletableFuture<>();
     // The threads of the server inherit this, so that they keep a JVM alive no more than a node.
-    Thread starter = new Thread(() -> start(given, node, lease, started), "ha-standalone");
-    starter.setDaemon(true);
-    starter.start();
+    Thread.ofPlatform()
+        .name("ha-standalone")
+        .daemon()
+        .start(() -> start(given, node, lease, started));
     try {
       started.get(TIMEOUT.multipliedBy(2).toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException e) {

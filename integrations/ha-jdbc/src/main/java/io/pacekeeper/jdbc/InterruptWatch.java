@@ -21,8 +21,11 @@ final class InterruptWatch implements AutoCloseable {
 
   InterruptWatch(Statement statement) {
     this.statement = statement;
-    watcher = new Thread(this::watch, "pacekeeper-jdbc-" + caller.getName());
-    watcher.setDaemon(true);
+    watcher =
+        Thread.ofPlatform()
+            .name("pacekeeper-jdbc-" + caller.getName())
+            .daemon()
+            .unstarted(this::watch);
     watcher.start();
   }
 

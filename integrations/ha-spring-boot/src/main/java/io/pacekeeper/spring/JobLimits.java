@@ -66,9 +66,7 @@ final class JobLimits implements RunLimits, SynchronousListener<ApplicationEvent
   private void limitWait() {
     if (!ready.isDone() && !limited.getAndSet(true)) {
       // The JDK's timer would keep the class loader of a WAR for ever.
-      Thread timer = new Thread(this::endLongWait, "pacekeeper-ready");
-      timer.setDaemon(true);
-      timer.start();
+      Thread.ofPlatform().name("pacekeeper-ready").daemon().start(this::endLongWait);
     }
   }
 

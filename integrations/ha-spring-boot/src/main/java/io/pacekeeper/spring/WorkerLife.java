@@ -56,9 +56,7 @@ final class WorkerLife implements SynchronousListener<ApplicationStartedEvent>, 
                 end.complete(failure);
               }
             });
-    Thread thread = new Thread(this::live, "pacekeeper-keep-alive");
-    thread.setDaemon(false);
-    thread.start();
+    Thread.ofPlatform().name("pacekeeper-keep-alive").daemon(false).start(this::live);
   }
 
   @Override

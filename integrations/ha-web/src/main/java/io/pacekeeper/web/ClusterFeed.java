@@ -40,13 +40,7 @@ final class ClusterFeed {
 
   private final Sessions sessions;
   private final ScheduledExecutorService threads =
-      Executors.newScheduledThreadPool(
-          2,
-          task -> {
-            Thread thread = new Thread(task, "ha-web");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newScheduledThreadPool(2, Thread.ofPlatform().name("ha-web").daemon().factory());
   private Snapshot newest = new Snapshot(0, null, Map.of(), null);
   private @Nullable Session owner;
   private @Nullable Future<?> following;

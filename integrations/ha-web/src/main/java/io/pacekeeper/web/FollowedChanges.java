@@ -54,11 +54,7 @@ final class FollowedChanges implements AutoCloseable {
           1,
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
-          task -> {
-            Thread thread = new Thread(task, "ha-web-change");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Thread.ofPlatform().name("ha-web-change").daemon().factory());
 
   /**
    * Creates an instance. Threads are started only when a change begins.

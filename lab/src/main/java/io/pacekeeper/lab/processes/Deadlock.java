@@ -13,8 +13,8 @@ final class Deadlock {
 
   /** Makes the calling thread one of the two; it never returns. */
   void enter(String name) throws InterruptedException {
-    Thread partner = new Thread(this::takeOtherFirst, "deadlock-" + name);
-    partner.setDaemon(true);
+    Thread partner =
+        Thread.ofPlatform().name("deadlock-" + name).daemon().unstarted(this::takeOtherFirst);
     synchronized (one) {
       partner.start();
       held.await();

@@ -45,7 +45,8 @@ public final class ClusterTools implements AutoCloseable {
   /** By instance. */
   private final Map<String, RunningAction> running = new ConcurrentHashMap<>();
 
-  private final Thread thread = new Thread(this::serve, "ha-agent-tools");
+  private final Thread thread =
+      Thread.ofPlatform().name("ha-agent-tools").daemon().unstarted(this::serve);
   private volatile boolean closed;
   private int quickPolls;
 
@@ -68,7 +69,6 @@ public final class ClusterTools implements AutoCloseable {
     this.local = new LocalAttributes(node, files, report);
     this.attributes = new AgentAttributes(node, files.known(), local, store, clock);
     this.written = new WrittenAttributes(node, files.written());
-    thread.setDaemon(true);
     thread.start();
   }
 

@@ -102,9 +102,7 @@ public final class AdaptedResources
     List<Adapter> adapters = declarations().adapters;
     CountDownLatch end = new CountDownLatch(1);
     if (!adapters.isEmpty()) {
-      Thread watch = new Thread(() -> watch(adapters, end), "pacekeeper-adapters");
-      watch.setDaemon(true);
-      watch.start();
+      Thread.ofPlatform().name("pacekeeper-adapters").daemon().start(() -> watch(adapters, end));
     }
     stopped = end;
   }

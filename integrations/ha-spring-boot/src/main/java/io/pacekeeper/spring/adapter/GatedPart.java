@@ -109,9 +109,7 @@ abstract class GatedPart extends Part {
 
   static void onNewThread(Runnable task) {
     try {
-      Thread thread = new Thread(task, "pacekeeper-adapter");
-      thread.setDaemon(true);
-      thread.start();
+      Thread.ofPlatform().name("pacekeeper-adapter").daemon().start(task);
     } catch (OutOfMemoryError noThread) {
       task.run();
     }

@@ -39,9 +39,7 @@ public final class Player {
 
   private static Costs play(Draw draw, Consumer<String> trace) throws InterruptedException {
     FutureTask<Costs> play = new FutureTask<>(() -> Play.costsOf(draw, trace));
-    Thread thread = new Thread(play, "play");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().name("play").daemon().start(play);
     try {
       return play.get(MINUTES_FOR_A_PLAY, TimeUnit.MINUTES);
     } catch (ExecutionException | TimeoutException e) {
