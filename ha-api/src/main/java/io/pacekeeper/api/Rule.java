@@ -72,7 +72,8 @@ public record Rule(Join join, List<Expression> expressions) {
     }
 
     boolean matches(Map<String, String> attributes) {
-      return Comparison.NUMBER_OR_TEXT.holds(attributes.get(attribute), operator, value);
+      return Comparison.NUMBER_OR_TEXT.holds(
+          attributes.get(attribute), Comparison.Operator.valueOf(operator.name()), value);
     }
 
     @Override

@@ -20,7 +20,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaField;
 import io.pacekeeper.api.Explanation;
 import io.pacekeeper.api.ResourceConstraints;
-import io.pacekeeper.api.Rule;
 import io.pacekeeper.api.Score;
 import io.pacekeeper.api.internal.Comparison;
 import io.pacekeeper.api.internal.ToolApi;
@@ -127,11 +126,7 @@ class ArchitectureTest {
             in(POLICY, "java..", "org.jspecify..")
                 .or(
                     JavaClass.Predicates.belongToAnyOf(
-                        Score.class,
-                        Explanation.class,
-                        Comparison.class,
-                        Rule.Operator.class,
-                        ToolApi.class)))
+                        Score.class, Explanation.class, Comparison.class, ToolApi.class)))
         .because("it is useful alone, as a scheduler for Pacemaker's clusters")
         .check(CLASSES);
   }

@@ -1,6 +1,5 @@
 package io.pacekeeper.api.internal;
 
-import io.pacekeeper.api.Rule;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Objects;
@@ -25,10 +24,22 @@ public enum Comparison {
   /** Pacemaker's {@code version}: by the numbers between the dots. */
   VERSION;
 
+  /** The operators of a rule, under the names that the API gives them. */
+  public enum Operator {
+    EQ,
+    NE,
+    LT,
+    LTE,
+    GT,
+    GTE,
+    DEFINED,
+    NOT_DEFINED
+  }
+
   private static final int MAX_VERSION_PARTS = 64;
 
   /** Returns whether an expression holds. What is not set is null, and neither less nor greater. */
-  public boolean holds(@Nullable String actual, Rule.Operator operator, @Nullable String value) {
+  public boolean holds(@Nullable String actual, Operator operator, @Nullable String value) {
     boolean both = actual != null && value != null;
     int order = actual != null && value != null ? compare(actual, value) : 0;
     boolean equal = both ? order == 0 : Objects.equals(actual, value);

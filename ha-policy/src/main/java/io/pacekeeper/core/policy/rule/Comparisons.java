@@ -1,7 +1,7 @@
 package io.pacekeeper.core.policy.rule;
 
-import io.pacekeeper.api.Rule.Operator;
 import io.pacekeeper.api.internal.Comparison;
+import io.pacekeeper.api.internal.Comparison.Operator;
 import io.pacekeeper.api.internal.ToolApi;
 import java.util.List;
 import java.util.Locale;
