@@ -88,7 +88,7 @@ public record AlertScript(
     if (kinds.isEmpty()) {
       throw new IllegalArgumentException("an alert needs at least one kind of event");
     }
-    if (timeout.isNegative() || timeout.isZero()) {
+    if (!timeout.isPositive()) {
       throw new IllegalArgumentException(
           "the timeout of an alert must be longer than zero, but it is "
               + Durations.format(timeout));

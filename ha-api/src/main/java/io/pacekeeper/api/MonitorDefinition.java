@@ -18,11 +18,11 @@ public record MonitorDefinition(Duration interval, Duration timeout, OnFail onFa
     Objects.requireNonNull(onFail, "onFail");
     interval = Durations.atMostTenYears(interval);
     timeout = Durations.atMostTenYears(timeout);
-    if (interval.isNegative() || interval.isZero()) {
+    if (!interval.isPositive()) {
       throw new IllegalArgumentException(
           "a monitor's interval must be longer than zero, but it is " + Durations.format(interval));
     }
-    if (timeout.isNegative() || timeout.isZero()) {
+    if (!timeout.isPositive()) {
       throw new IllegalArgumentException(
           "a monitor's timeout must be longer than zero, but it is " + Durations.format(timeout));
     }

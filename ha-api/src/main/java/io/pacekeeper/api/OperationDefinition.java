@@ -27,7 +27,7 @@ public record OperationDefinition(Duration timeout, OnFail onFail) {
   }
 
   static Duration checkedTimeout(Duration timeout) {
-    if (timeout.isNegative() || timeout.isZero()) {
+    if (!timeout.isPositive()) {
       throw new IllegalArgumentException(
           "a timeout must be longer than zero, but it is " + Durations.format(timeout));
     }

@@ -28,7 +28,7 @@ public final class Score {
 
   /** Returns the score, cut to the range from minus to plus INFINITY. */
   public static int clamp(int score) {
-    return Math.max(-INFINITY, Math.min(INFINITY, score));
+    return Math.clamp(score, -INFINITY, INFINITY);
   }
 
   /** Returns the score as text: {@code INFINITY}, {@code -INFINITY} or the number. */

@@ -112,7 +112,7 @@ public final class PostgresProvider implements StoreProvider {
 
   private static Duration timeout(StoreSettings settings) {
     Duration timeout = Objects.requireNonNullElse(settings.timeout(), DEFAULT_TIMEOUT);
-    if (timeout.isNegative() || timeout.isZero()) {
+    if (!timeout.isPositive()) {
       throw new IllegalArgumentException(
           "the timeout must be longer than zero, but it is " + Durations.format(timeout));
     }

@@ -66,7 +66,7 @@ final class PacemakerTime {
         throw new IOException(
             "crm_simulate ended with " + execution.status() + ": " + execution.err());
       }
-      return 1000 * Double.parseDouble(lines.get(lines.size() - 1));
+      return 1000 * Double.parseDouble(lines.getLast());
     } finally {
       Files.delete(cib);
     }

@@ -17,7 +17,7 @@ public record FencingTarget(String node, String port, Duration timeout) {
   public FencingTarget {
     Names.requireValid("node", node);
     Objects.requireNonNull(port, "port");
-    if (timeout.isNegative() || timeout.isZero()) {
+    if (!timeout.isPositive()) {
       throw new IllegalArgumentException(
           "the timeout of a fencing device must be longer than zero, but it is "
               + Durations.format(timeout));

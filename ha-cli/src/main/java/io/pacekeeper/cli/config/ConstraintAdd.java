@@ -74,7 +74,7 @@ final class ConstraintAdd {
     }
 
     static String last(List<String> side) {
-      return side.get(side.size() - 1);
+      return side.getLast();
     }
 
     String setting(String name, String absent) {

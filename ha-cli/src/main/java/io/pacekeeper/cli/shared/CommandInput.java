@@ -30,7 +30,7 @@ public final class CommandInput {
     } catch (IllegalArgumentException notOne) {
       duration = Duration.ZERO;
     }
-    if (duration.isNegative() || duration.isZero() || duration.compareTo(MAX_DURATION) > 0) {
+    if (!duration.isPositive() || duration.compareTo(MAX_DURATION) > 0) {
       throw new HaException(
           "invalid duration '%s' for %s: write it like 500ms, 20s, 5m, 2h or 7d"
               .formatted(text, option));

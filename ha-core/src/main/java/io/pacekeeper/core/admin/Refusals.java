@@ -42,8 +42,7 @@ public final class Refusals {
   }
 
   static void requirePositive(String what, @Nullable Duration duration) {
-    if (duration != null
-        && (duration.isNegative() || duration.isZero() || duration.compareTo(MAX_DURATION) > 0)) {
+    if (duration != null && (!duration.isPositive() || duration.compareTo(MAX_DURATION) > 0)) {
       throw invalid(
           "the %s must be longer than zero and at most %s days"
               .formatted(what, MAX_DURATION.toDays()));

@@ -30,8 +30,7 @@ public final class AttributeValue {
       case "-INFINITY" -> -Score.INFINITY;
       default -> {
         try {
-          yield (int)
-              Math.max(-Score.INFINITY, Math.min(Score.INFINITY, Long.parseLong(value.trim())));
+          yield Math.clamp(Long.parseLong(value.trim()), -Score.INFINITY, Score.INFINITY);
         } catch (NumberFormatException notANumber) {
           throw new IllegalArgumentException(
               "it must be a whole number, INFINITY or -INFINITY", notANumber);

@@ -310,7 +310,7 @@ public final class ClusterProperty {
 
   private static Duration positive(String value) {
     Duration duration = AttributeValue.duration(value);
-    if (duration.isZero() || duration.isNegative()) {
+    if (!duration.isPositive()) {
       throw new IllegalArgumentException("it must be longer than zero");
     }
     return duration;

@@ -50,8 +50,7 @@ public record LeaseOptions(
               + " ms");
     }
     Duration spare = length.minus(renewEvery).minus(stopBudget).minus(killBudget);
-    if (renewEvery.isNegative()
-        || renewEvery.isZero()
+    if (!renewEvery.isPositive()
         || stopBudget.isNegative()
         || killBudget.isNegative()
         || margin.isNegative()

@@ -66,6 +66,6 @@ public record ChangeNote(
 
   /** Returns the newest note, or null if there is none. */
   static @Nullable ChangeNote last(List<ChangeNote> notes) {
-    return notes.isEmpty() ? null : notes.get(notes.size() - 1);
+    return notes.isEmpty() ? null : notes.getLast();
   }
 }

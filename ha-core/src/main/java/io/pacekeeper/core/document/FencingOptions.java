@@ -42,7 +42,7 @@ public record FencingOptions(
       throw new IllegalArgumentException(
           "stonith-action is off or reboot, not " + action.name().toLowerCase(Locale.ROOT));
     }
-    if (timeout.isNegative() || timeout.isZero()) {
+    if (!timeout.isPositive()) {
       throw new IllegalArgumentException(
           "stonith-timeout must be longer than zero, but it is " + Durations.format(timeout));
     }

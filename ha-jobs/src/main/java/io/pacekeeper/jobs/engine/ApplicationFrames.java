@@ -35,7 +35,7 @@ public final class ApplicationFrames {
     if (called.isEmpty()) {
       return Optional.empty();
     }
-    String own = packagePrefix(called.get(called.size() - 1));
+    String own = packagePrefix(called.getLast());
     return called.stream()
         .filter(frame -> packagePrefix(frame).equals(own))
         // Skip generated proxy classes, which have no source line to show.

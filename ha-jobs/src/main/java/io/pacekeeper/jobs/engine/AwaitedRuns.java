@@ -255,7 +255,7 @@ public final class AwaitedRuns implements RunWatch {
     }
     String history = "; see pk job history " + job;
     if (failures > 0) {
-      Entry last = failed.isEmpty() ? null : failed.get(failed.size() - 1);
+      Entry last = failed.isEmpty() ? null : failed.getLast();
       String summary = describeCount(failures, all) + " did not succeed";
       return progress(
           State.FAILED,

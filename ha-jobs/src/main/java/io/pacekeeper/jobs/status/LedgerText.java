@@ -178,7 +178,7 @@ public final class LedgerText {
             : Reason.valueOf(fields[4]),
         Integer.parseInt(fields[5]),
         !fields[6].isEmpty(),
-        fields[7].isEmpty() ? before.get(before.size() - 1).schedule() : fields[7]);
+        fields[7].isEmpty() ? before.getLast().schedule() : fields[7]);
   }
 
   public static @Nullable Instant timeOrNull(String millis) {

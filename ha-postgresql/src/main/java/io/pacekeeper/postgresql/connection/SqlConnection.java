@@ -126,7 +126,7 @@ public final class SqlConnection implements AutoCloseable {
   }
 
   static int millis(Duration timeout) {
-    return (int) Math.max(1, Math.min(timeout.toMillis(), Integer.MAX_VALUE));
+    return Math.clamp(timeout.toMillis(), 1, Integer.MAX_VALUE);
   }
 
   /** Runs statements that return no rows of interest. */

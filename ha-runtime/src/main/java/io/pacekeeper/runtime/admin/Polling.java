@@ -25,8 +25,7 @@ final class Polling {
 
   /** Pauses, and often runs a check that may end the wait by an exception. */
   void pause(Runnable check) throws InterruptedException {
-    long nanos =
-        Math.max(MIN_PAUSE.toNanos(), Math.min(MAX_PAUSE.toNanos(), elapsed().toNanos() / 4));
+    long nanos = Math.clamp(elapsed().toNanos() / 4, MIN_PAUSE.toNanos(), MAX_PAUSE.toNanos());
     for (long left = nanos; left > 0; left -= CHECK_EVERY_NANOS) {
       check.run();
       waiting.pause(Duration.ofNanos(Math.min(left, CHECK_EVERY_NANOS)));

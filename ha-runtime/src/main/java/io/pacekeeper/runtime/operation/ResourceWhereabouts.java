@@ -98,7 +98,7 @@ final class ResourceWhereabouts implements Whereabouts {
     // The stop of a body only waits for it.
     List<Thread> bodies = BodyThreads.of(resource);
     if (!bodies.isEmpty()) {
-      return place("run", resource, " is at ", Frames.describe(bodies.get(bodies.size() - 1)));
+      return place("run", resource, " is at ", Frames.describe(bodies.getLast()));
     }
     String failed = failedStops.get(resource);
     if (failed != null) {

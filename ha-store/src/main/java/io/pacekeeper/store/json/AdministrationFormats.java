@@ -335,7 +335,7 @@ final class AdministrationFormats {
    */
   static void writeChanges(JsonWriter out, List<ChangeNote> changes) {
     if (!changes.isEmpty()) {
-      ChangeNote newest = changes.get(changes.size() - 1);
+      ChangeNote newest = changes.getLast();
       out.object(
           "change",
           JsonWriter.empty()
@@ -355,7 +355,7 @@ final class AdministrationFormats {
     if (newest != null) {
       ChangeNote change =
           new ChangeNote(newest.text("by"), newest.text("via"), newest.instant("at"));
-      if (changes.isEmpty() || !isSame(changes.get(changes.size() - 1), change)) {
+      if (changes.isEmpty() || !isSame(changes.getLast(), change)) {
         changes.add(change);
       }
     }

@@ -64,7 +64,7 @@ final class Bars {
       return List.of(new Bar(null, gap.from(), end, lasts));
     }
     Switch first = switches.get(0);
-    Switch last = switches.get(switches.size() - 1);
+    Switch last = switches.getLast();
     Instant from = first.at().isAfter(gap.from()) ? first.at() : gap.from();
     boolean startedSoon = end != null && end.isBefore(last.at().plus(USUAL_START));
     // An older release does not record when a disable expires, so the pause lasts until the start.

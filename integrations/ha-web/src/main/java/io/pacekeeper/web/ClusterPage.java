@@ -195,7 +195,7 @@ public final class ClusterPage implements AutoCloseable {
     }
 
     private static Duration positive(String name, Duration value) {
-      if (value.isNegative() || value.isZero()) {
+      if (!value.isPositive()) {
         throw new IllegalArgumentException(name + " must be longer than zero");
       }
       return Durations.atMostTenYears(value);

@@ -48,7 +48,7 @@ public final class HealthMonitor {
     if (!measuring || now.nanos() - askAtNanos >= 0) {
       measuring = true;
       long interval = options.dampening().toNanos() / MEASURES;
-      askAtNanos = now.nanos() + Math.max(MIN_INTERVAL, Math.min(interval, MAX_INTERVAL));
+      askAtNanos = now.nanos() + Math.clamp(interval, MIN_INTERVAL, MAX_INTERVAL);
       out.add(new Effect.Measure());
     }
   }

@@ -34,10 +34,10 @@ final class OperationQueue {
   void add(LocalResource service, boolean ready) {
     retryRuns |= service.isStarting() && service.isRetried();
     if (ready) {
-      if (waiting.isEmpty() || !areAlike(service, waiting.get(waiting.size() - 1).element())) {
+      if (waiting.isEmpty() || !areAlike(service, waiting.getLast().element())) {
         waiting.add(new ArrayDeque<>(1));
       }
-      waiting.get(waiting.size() - 1).add(service);
+      waiting.getLast().add(service);
     }
   }
 

@@ -62,7 +62,7 @@ public final class NodeActions {
       return;
     }
     if (!working.options().concurrentFencing() && !fencings.isEmpty()) {
-      fencings.get(fencings.size() - 1).orderBefore(fencing, OrderingFlags.OPTIONAL);
+      fencings.getLast().orderBefore(fencing, OrderingFlags.OPTIONAL);
     }
     fencings.add(fencing);
   }
@@ -122,7 +122,7 @@ public final class NodeActions {
     if (working.options().concurrentFencing()) {
       fencings.forEach(fencing -> fencing.orderBefore(last, OrderingFlags.OPTIONAL));
     } else if (!fencings.isEmpty()) {
-      fencings.get(fencings.size() - 1).orderBefore(last, OrderingFlags.OPTIONAL);
+      fencings.getLast().orderBefore(last, OrderingFlags.OPTIONAL);
     }
   }
 }

@@ -129,7 +129,7 @@ final class ColocationScoreSum {
   }
 
   private static int limited(int score) {
-    return Math.max(-FAR, Math.min(FAR, score));
+    return Math.clamp(score, -FAR, FAR);
   }
 
   /**

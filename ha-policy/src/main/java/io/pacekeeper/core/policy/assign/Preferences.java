@@ -106,7 +106,7 @@ final class Preferences {
     List<? extends WorkingResource> members = resource.children();
     AllowedNodes table;
     if (resource instanceof WorkingGroup && !members.isEmpty()) {
-      table = withPrimaries(members.get(members.size() - 1), flags | ONE_BY_ONE);
+      table = withPrimaries(members.getLast(), flags | ONE_BY_ONE);
     } else {
       table = resource.allowed().copy();
       if (anyAvailable(table)) {

@@ -57,7 +57,7 @@ record Parts(@Nullable WorkingClone whole, List<WorkingPrimitive> leads) {
         return lead;
       }
     }
-    return leads.get(leads.size() - 1);
+    return leads.getLast();
   }
 
   /** Returns the clone instance that contains a primitive, or the primitive itself. */

@@ -73,7 +73,7 @@ public final class Words {
   }
 
   private static int clamp(@Nullable Long value) {
-    return value == null ? 0 : (int) Math.max(-Score.INFINITY, Math.min(Score.INFINITY, value));
+    return value == null ? 0 : Math.clamp(value, -Score.INFINITY, Score.INFINITY);
   }
 
   /** Returns the whole number with which a text begins; null: with none. */
@@ -87,7 +87,7 @@ public final class Words {
     if (value == null) {
       return otherwise;
     }
-    return (int) Math.max(Integer.MIN_VALUE, Math.min(Integer.MAX_VALUE, value));
+    return Math.clamp(value, Integer.MIN_VALUE, Integer.MAX_VALUE);
   }
 
   /** Returns how many milliseconds a text means, written with or without a unit; -1: none. */

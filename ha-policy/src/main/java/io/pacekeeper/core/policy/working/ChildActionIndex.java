@@ -32,7 +32,7 @@ public final class ChildActionIndex {
 
   /** Is told of an action of a part that is new, or is not what it was. */
   void note(Action action) {
-    if (changed.isEmpty() || changed.get(changed.size() - 1) != action) {
+    if (changed.isEmpty() || changed.getLast() != action) {
       changed.add(action);
     }
   }

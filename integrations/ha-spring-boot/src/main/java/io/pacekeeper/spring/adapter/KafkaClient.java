@@ -177,7 +177,7 @@ final class KafkaClient {
       var some = records.records(partition);
       if (!some.isEmpty()) {
         firstUnhandled.merge(partition, some.get(0).offset(), Math::min);
-        lastFetched.merge(partition, some.get(some.size() - 1).offset(), Math::max);
+        lastFetched.merge(partition, some.getLast().offset(), Math::max);
       }
     }
   }

@@ -81,7 +81,7 @@ public final class SimulatedHosts {
     if (all.isEmpty()) {
       all.add(new SimulatedMachine(node, 0));
     }
-    return all.get(all.size() - 1);
+    return all.getLast();
   }
 
   Machine identity(String node) {

@@ -132,7 +132,7 @@ final class Life {
   }
 
   private void note(String step) {
-    story.get(story.size() - 1).append(' ').append(step).append(';');
+    story.getLast().append(' ').append(step).append(';');
   }
 
   List<String> story() {

@@ -47,7 +47,7 @@ final class Aftermath {
     expectPrimaries();
     List<String> replicas = incident.replicas();
     if (replicas.size() > 1 && draw.scores() != Scores.NONE) {
-      database.fallBehind(replicas.get(replicas.size() - 1));
+      database.fallBehind(replicas.getLast());
       incident.advance(2 * Draw.INTERVAL);
     }
     for (int i = 0; i < HICCUPS && ending.flaky(); i++) {
@@ -92,7 +92,7 @@ final class Aftermath {
       incident.advance(ending.gap());
       passed += ending.gap();
       if (draw.primaries() == 1 && draw.link() == Draw.Link.NONE) {
-        expectPrimaryOrWarning(passed, order.get(order.size() - 1));
+        expectPrimaryOrWarning(passed, order.getLast());
       }
     }
     expectPrimaries();

@@ -104,7 +104,7 @@ final class FormerAnnouncements {
       return Announced.NOTHING;
     }
     List<Confirmation> deaths = fencing.confirmations();
-    String last = deaths.isEmpty() ? incarnation : deaths.get(deaths.size() - 1).incarnation();
+    String last = deaths.isEmpty() ? incarnation : deaths.getLast().incarnation();
     return last.equals(incarnation) ? Announced.NOTHING : new Announced(Membership.ONLINE, last);
   }
 
