@@ -136,16 +136,14 @@ public record ProgramExecution(int status, String out, String err) {
    * A new process never leads a group, so setsid does not fork: the process id and the exit status
    * are the program's. A missing program is left for Java to report.
    */
-  private static ProcessBuilder inOwnGroup(ProcessBuilder program)
-      throws IOException, InterruptedException {
+  private static ProcessBuilder inOwnGroup(ProcessBuilder program) {
     List<String> command = program.command();
     Optional<File> setsid = setsid();
     if (setsid.isEmpty() || !isProgram(new File(command.get(0)))) {
       return program;
     }
     return program.command(
-        QuitSignal.unblocked(
-            Stream.concat(Stream.of(setsid.get().getPath()), command.stream()).toList()));
+        Stream.concat(Stream.of(setsid.get().getPath()), command.stream()).toList());
   }
 
   private static void write(Process process, byte[] input) {

@@ -43,9 +43,6 @@ class ProgramExecutionTest {
 
   @Test
   void aProgramGetsSigquit() throws Exception {
-    assumeTrue(
-        ProgramExecution.hasGroups() && run("env --default-signal=QUIT true", "").status() == 0,
-        "needs setsid and GNU's env");
 
     assertThat(run("trap 'echo quit' QUIT; kill -s QUIT $$; :", "").out()).isEqualTo("quit\n");
   }
