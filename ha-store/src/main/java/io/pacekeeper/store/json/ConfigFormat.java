@@ -31,16 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class ConfigFormat {
   private static final String RESOURCES = "resources";
 
-  /** The format has a field of its own for resources that nodes of 0.1.0 must not see. */
-  private static final String NEWER_RESOURCES = "resourcesOfFeatureSet5";
-
-  /**
-   * The JSON field for jobs that are declared inside a service. They have their own field so that a
-   * DC with Pacekeeper 0.10.0 does not see them. That version lets such a job pull its service to
-   * the nodes that have the job's code, which could promote an outdated replica on one of those
-   * nodes.
-   */
-  private static final String JOBS_OF_SERVICES = "jobsOfServices";
+  /** Releases up to 0.11.0 stored some resources in these fields, to hide them from older nodes. */
+  private static final List<String> FORMER_FIELDS =
+      List.of("resourcesOfFeatureSet5", "jobsOfServices");
 
   private static final ResourceDefinition DEFAULTS = ResourceDefinition.ofDefaults("any");
 
@@ -88,7 +81,6 @@ final class ConfigFormat {
               .text("by", transfer.by())
               .text("at", transfer.at()));
     }
-    out.flag("keepsLeases", config.keepsLeases(), false);
     AdministrationFormats.writeChanges(out, config.changes());
   }
 
@@ -107,8 +99,7 @@ final class ConfigFormat {
         fields.objects("tickets", (name, ticket) -> ticket.word("status", TicketStatus.class)),
         fields.texts("properties"),
         fields.texts("agentValues"),
-        transfer(fields.objectOrNull("transfer")),
-        fields.flag("keepsLeases", false));
+        transfer(fields.objectOrNull("transfer")));
   }
 
   private static @Nullable Transfer transfer(@Nullable JsonReader fields) {
@@ -233,36 +224,11 @@ final class ConfigFormat {
 
   private static void application(JsonWriter out, Application application) {
     out.number("version", application.version())
-        .objects(RESOURCES, in(RESOURCES, application), ConfigFormat::resource)
+        .objects(RESOURCES, application.resources(), ConfigFormat::resource)
         .objectUnlessEmpty("fencing", FencingFormats.definition(application.fencing()))
         .texts("properties", application.properties())
         .textArray("withheld", application.withheld())
         .texts("refused", application.refused());
-    for (String field : List.of(NEWER_RESOURCES, JOBS_OF_SERVICES)) {
-      SortedMap<String, ResourceDefinition> newer = in(field, application);
-      if (!newer.isEmpty()) {
-        out.objects(field, newer, ConfigFormat::resource);
-      }
-    }
-  }
-
-  private static SortedMap<String, ResourceDefinition> in(String field, Application application) {
-    SortedMap<String, ResourceDefinition> found = new TreeMap<>(application.resources());
-    found.values().removeIf(one -> !fieldOf(one).equals(field));
-    return found;
-  }
-
-  private static String fieldOf(ResourceDefinition definition) {
-    if (definition.handling().service() != null) {
-      return JOBS_OF_SERVICES;
-    }
-    return isNewer(definition) ? NEWER_RESOURCES : RESOURCES;
-  }
-
-  private static boolean isNewer(ResourceDefinition definition) {
-    return !definition.constraints().tickets().isEmpty()
-        || (definition.group() != null
-            && (definition.isPromotable() || definition.isGloballyUnique()));
   }
 
   private static Application application(JsonReader fields) {
@@ -271,7 +237,7 @@ final class ConfigFormat {
         fields.objects(RESOURCES, ConfigFormat::resource);
     // If an older node has declared the resource since, its definition wins: that is the one it
     // runs.
-    for (String field : List.of(NEWER_RESOURCES, JOBS_OF_SERVICES)) {
+    for (String field : FORMER_FIELDS) {
       fields
           .objects(field, ConfigFormat::resource)
           .forEach((id, one) -> resources.putIfAbsent(id, one));

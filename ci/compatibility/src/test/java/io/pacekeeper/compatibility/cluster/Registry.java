@@ -36,7 +36,7 @@ final class Registry {
 
   /** What its documents have, and no release before 0.11.0 stores. */
   static final List<String> FIELDS =
-      List.of("\"jobsOfServices\":", "\"service\":", "\"lastPrimaries\":[{", "\"outlived\":");
+      List.of("\"service\":", "\"lastPrimaries\":[{", "\"outlived\":");
 
   private static final String JOB = "statement";
   private static final String FAX = "fax";

@@ -140,12 +140,10 @@ public final class RollbackRecorder {
   /**
    * Creates a lease anew, because its next version may be the lost one that its holder compares.
    */
-  private List<Transaction.Step> replacing(Stored stored, LeaseDocument lease) {
-    return config != null && config.keepsLeases()
-        ? List.of(new Transaction.Set(stored.key(), stored.version(), lease))
-        : List.of(
-            new Transaction.Delete(stored.key(), stored.version()),
-            new Transaction.Create(stored.key(), lease));
+  private static List<Transaction.Step> replacing(Stored stored, LeaseDocument lease) {
+    return List.of(
+        new Transaction.Delete(stored.key(), stored.version()),
+        new Transaction.Create(stored.key(), lease));
   }
 
   private static Duration longer(Duration one, Duration other) {
