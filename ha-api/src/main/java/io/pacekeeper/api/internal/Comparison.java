@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * depend on {@code ha-policy}. The two kinds of rules have different default comparisons.
  */
 public enum Comparison {
-  /** That of a {@link Rule}: as numbers, or else as exact text. 7d is below 30d, but not 7f. */
+  /** That of a rule: as numbers, or else as exact text. 7d is below 30d, but not 7f. */
   NUMBER_OR_TEXT,
   /** Pacemaker's {@code string}: as text, in which case does not matter. */
   STRING,
