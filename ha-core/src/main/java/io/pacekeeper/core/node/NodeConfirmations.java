@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes that a command waits for after it has forbidden something. A node is done when its
- * report confirms the change, or when it has lost the right to act: a node reads the documents
- * again before it uses a new right.
+ * report confirms the change, or when its lease has ended: a node reads the documents again before
+ * it acts under a new lease.
  *
  * <p>While anything is in maintenance or unmanaged, the command also waits for a node that has lost
  * the store and is kept alive by its peers, because that node could still monitor or stop a

@@ -165,7 +165,7 @@ public final class ExternalResources {
     return duties;
   }
 
-  /** Returns what the report says. */
+  /** Returns the results of the probes, for this node's report. */
   public Probes probes() {
     return results.isEmpty() && !duties.everything()
         ? Probes.NONE

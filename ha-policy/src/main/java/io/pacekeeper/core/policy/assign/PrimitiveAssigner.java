@@ -71,7 +71,7 @@ final class PrimitiveAssigner {
   /**
    * Chooses the node, after all colocations have changed the scores.
    *
-   * @param trial whether the primitive is not stopped yet if no node can be used
+   * @param trial true for a trial, which does not stop a primitive that finds no node
    */
   void choose(WorkingPrimitive primitive, @Nullable WorkingNode prefer, boolean trial) {
     if (primitive.nextRole() == Role.STOPPED) {

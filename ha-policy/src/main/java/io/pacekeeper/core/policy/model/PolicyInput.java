@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * @param resources the resources that are configured, templates merged in, in order
  * @param constraints the constraints, in order
  * @param tags the names that stand for several resources: tags and templates
- * @param resourceDefaults what meta attributes are where a resource does not say
+ * @param resourceDefaults the default meta attributes of resources
  * @param resourceParameterDefaults what parameters are where a resource does not say
  * @param operationDefaults what attributes of operations are where an operation does not say
  * @param tickets the state of the tickets
