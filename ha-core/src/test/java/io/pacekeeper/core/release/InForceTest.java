@@ -213,7 +213,7 @@ class InForceTest {
   }
 
   @Test
-  void soItDoesWhenTheReleaseRenamesTheApplication() {
+  void aNewMemberOfAGroupWaitsForTheLastNodeWhenTheReleaseRenamesTheApplication() {
     Application old = release(1, member("pool", 1), member("api", 2));
     Application next = release(1, member("pool2", 1), member("api", 2));
     nodes(up(old));

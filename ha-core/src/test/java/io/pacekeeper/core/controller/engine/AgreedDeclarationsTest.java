@@ -138,7 +138,7 @@ class AgreedDeclarationsTest {
   }
 
   @Test
-  void norForAGroupThatOnlyADeadCanaryCanStart() {
+  void aServiceDoesNotWaitForAGroupThatOnlyADeadCanaryCanStart() {
     shop.start(release(LEDGER, LEGACY), "n1");
     shop.start(
         new Release(
@@ -255,7 +255,7 @@ class AgreedDeclarationsTest {
   }
 
   @Test
-  void norDoesItsNodeWhenItReturnsWithTheOlderVersion() {
+  void aCanaryThatReturnsWithTheOlderVersionDoesNotBringBackItsLostRelease() {
     shop.start(release(LEDGER, LEGACY), "n1");
     shop.start(new Release("shop", 2, NEW_LEDGER), "canary");
     shop.crash("canary");

@@ -402,7 +402,7 @@ class DeviceFencingTest {
   }
 
   @Test
-  void withoutStartupFencingItIsNeverFenced() {
+  void withoutStartupFencingANodeThatWasNotHeardOfIsNeverFenced() {
     startupFencing = false;
     beginAnewWithALeaseThatProvesNothing();
 

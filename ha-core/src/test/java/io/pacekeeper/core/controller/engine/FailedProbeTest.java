@@ -169,7 +169,7 @@ class FailedProbeTest {
 
   @ParameterizedTest
   @EnumSource(names = {"DENIED", "SLOW"})
-  void norFromWhatMayRunThere(Trouble trouble) {
+  void theStopAfterAFailedProbeTakesNothingAwayFromWhatMayRunOnTheHost(Trouble trouble) {
     hosts.declare(agent("volume"), agent("database").after("volume"));
     hosts.troubles.putAll(Map.of("volume@n1", Trouble.STALE, "database@n1", trouble));
 
@@ -263,7 +263,7 @@ class FailedProbeTest {
   }
 
   @Test
-  void notInstalledCountsAsStoppedWhereTheResourceNeverRan() {
+  void aMissingAgentCountsAsStoppedWhereTheResourceNeverRan() {
     hosts.declare(agent("address"));
     hosts.troubles.put("address@n1", Trouble.MISSING);
 

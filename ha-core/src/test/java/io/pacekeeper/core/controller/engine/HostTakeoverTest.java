@@ -121,7 +121,7 @@ class HostTakeoverTest {
   }
 
   @Test
-  void butItWaitsForAProbeThatIsUnderWay() {
+  void aRevokedTicketWaitsForAProbeThatIsUnderWayBeforeItFences() {
     comesBackWithATicketThatFences(Trouble.SLOW);
     hosts.running.clear();
 
@@ -207,7 +207,7 @@ class HostTakeoverTest {
   }
 
   @Test
-  void soIsAHigherInstanceThatNoProbeHasEverSeen() {
+  void aHigherInstanceThatNoProbeHasEverSeenIsStoppedAfterItsCloneHasShrunk() {
     hosts.declare(shards(3));
     hosts.running.add("shard:2@n2");
     hosts.troubles.put("shard:2@n2", Trouble.DENIED);

@@ -46,7 +46,7 @@ class InstanceForEachNodeTest {
   }
 
   @Test
-  void soDoesANodeOfAnotherApplication() {
+  void aNodeOfAnotherApplicationKeepsItsNumberAfterItHasLeft() {
     shop.start(new Release("ops", 1), "ops1");
     shop.leave("ops1");
     shop.pass(35);

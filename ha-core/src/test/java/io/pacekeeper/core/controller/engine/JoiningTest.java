@@ -235,7 +235,7 @@ class JoiningTest {
   }
 
   @Test
-  void aLeaseLongerThanTheLongestIsRefused() {
+  void aLeaseAboveMaxLeaseIsRefused() {
     cluster.write(DocumentKey.CONFIG, longest(Duration.ofSeconds(7)));
     Node node = cluster.join("n1", a);
     pass(1000);

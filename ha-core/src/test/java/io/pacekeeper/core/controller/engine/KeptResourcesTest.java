@@ -103,7 +103,7 @@ class KeptResourcesTest {
 
   @ParameterizedTest
   @CsvSource({"false", "true"})
-  void norTheInstancesOfAClone(boolean unique) {
+  void aRestartOfTheNodeStopsNoInstanceOfAClone(boolean unique) {
     start(agent("db").cloned(clone -> clone.globallyUnique(unique).max(2)));
     maintenance("node", true);
 
@@ -117,7 +117,7 @@ class KeptResourcesTest {
 
   @ParameterizedTest
   @CsvSource({"unmanaged,db", "cluster,db", "node,disk"})
-  void norWhatTheNodeIsNoLongerToProbe(String of, String excluded) {
+  void aRestartOfTheNodeDoesNotStopWhatItIsNoLongerToProbe(String of, String excluded) {
     start(agent("disk"), agent("db").after("disk"));
     maintenance(of, true);
     override(

@@ -42,7 +42,7 @@ class KindsOfNodesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void notAfterAllWebNodesWereRestartedWithNewNames(boolean crashes) {
+  void theWorkerIsMissedAfterAllWebNodesWereRestartedWithNewNames(boolean crashes) {
     loseTheWorker(crashes);
     for (int i = 1; i <= 2; i++) {
       shop.leave("web" + i);
@@ -55,7 +55,7 @@ class KindsOfNodesTest {
   }
 
   @Test
-  void notAfterSoManyRestartsThatFormerLeasesAreDeleted() {
+  void theWorkerIsMissedAfterSoManyRestartsThatFormerLeasesAreDeleted() {
     loseTheWorker(true);
     for (int i = 1; i <= 38; i++) {
       shop.start(WEB, "web" + (i + 2));
@@ -70,7 +70,7 @@ class KindsOfNodesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void notIfTheirReleaseAddsAService(boolean crashes) {
+  void theWorkerIsMissedIfTheReleaseOfTheWebNodesAddsAService(boolean crashes) {
     loseTheWorker(crashes);
     shop.start(release(service("cache"), service("mail")), "web3");
 
@@ -95,7 +95,7 @@ class KindsOfNodesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void notIfTheyAreAllRolledOutJustAsItLeaves(boolean surge) {
+  void theWorkerIsMissedIfAllWebNodesAreRolledOutJustAsItLeaves(boolean surge) {
     shop.start(WORKER, "worker");
     shop.pass(70);
     shop.start(WEB, "web1", "web2");
@@ -117,7 +117,7 @@ class KindsOfNodesTest {
   }
 
   @Test
-  void notIfOneIsAddedToThoseThatWereStartedWithIt() {
+  void theWorkerIsMissedIfAWebNodeIsAddedToThoseThatWereStartedWithIt() {
     shop.start(WORKER, "worker");
     shop.start(WEB, "web1");
     shop.leave("worker");
@@ -127,7 +127,7 @@ class KindsOfNodesTest {
   }
 
   @Test
-  void notIfTheyWereAllStoppedWithItAndReturnOneByOne() {
+  void theWorkerIsMissedIfAllWebNodesWereStoppedWithItAndReturnOneByOne() {
     shop.start(WEB, "web1", "web2");
     shop.start(WORKER, "worker");
     List.of("web1", "web2", "worker").forEach(shop::leave);
@@ -167,7 +167,7 @@ class KindsOfNodesTest {
   }
 
   @Test
-  void notIfTheyCameLaterAndShareAServiceWithIt() {
+  void theWorkerIsMissedIfTheWebNodesCameLaterAndShareAServiceWithIt() {
     shop.start(SHARING, "worker");
     shop.pass(70);
     shop.start(WEB, "web1", "web2");
@@ -181,7 +181,7 @@ class KindsOfNodesTest {
 
   @ParameterizedTest
   @CsvSource({"3, 0", "3, 1000", "2, 600"})
-  void notIfTheyWereRolledOutAndThenScaledUp(long version, int secondsBefore) {
+  void theWorkerIsMissedIfWebNodesWereRolledOutAndThenScaledUp(long version, int secondsBefore) {
     Release next = new Release("shop", version, WEB.resources());
     shop.start(WEB, "web1");
     shop.start(new Release("shop", 3, SHARING.resources()), "worker");
@@ -199,7 +199,7 @@ class KindsOfNodesTest {
   }
 
   @Test
-  void notIfTheOnlyOneHasStoodBesideItForLong() {
+  void theWorkerIsMissedIfTheOnlyWebNodeHasStoodBesideItForLong() {
     shop.start(SHARING, "worker");
     shop.pass(70);
     shop.start(WEB, "web1");
@@ -212,7 +212,7 @@ class KindsOfNodesTest {
   }
 
   @Test
-  void notIfAsManyHaveStoodBesideTheWorkersForADay() {
+  void theWorkersAreMissedIfAsManyWebNodesHaveStoodBesideThemForADay() {
     shop.start(SHARING, "other", "worker");
     shop.pass(70);
     shop.start(WEB, "web1", "web2");

@@ -192,7 +192,7 @@ class OscillationLimitTest {
   }
 
   @Test
-  void norDoTheFailuresOfAServiceThatHasNothingToDoWithIt() {
+  void theFailuresOfAnUnrelatedServiceDoNotHideAnOscillation() {
     addFailing(outbox(), false);
 
     wander();

@@ -111,7 +111,7 @@ class OwnPauseTest {
   }
 
   @Test
-  void norIsAPauseOfOneSecondWithAShortLease() {
+  void aPauseOfOneSecondIsNotWorthAWarningEvenWithAShortLease() {
     twoNodes(Duration.ofSeconds(4));
 
     pauseDc(1_000);
@@ -160,7 +160,7 @@ class OwnPauseTest {
   }
 
   @Test
-  void norIsAPauseBeforeTheLastRenewal() {
+  void aPauseBeforeTheLastRenewalIsNotBlamedForAnOutageOfTheStore() {
     twoNodes();
     pauseDc(10_000);
     pass(100);

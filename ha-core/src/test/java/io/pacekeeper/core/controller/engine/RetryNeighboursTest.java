@@ -130,7 +130,7 @@ class RetryNeighboursTest {
   }
 
   @Test
-  void soDoesAServiceThatLeavesNoRoomForAnother() {
+  void aServiceThatLeavesNoRoomForAnotherReturnsToAnAvoidedNode() {
     breakThePoolForTenMinutes(
         service("pool", it -> it.prefers("n1", 100)),
         service("api", it -> it.colocate("pool", -Score.INFINITY).avoids("n1")));
@@ -140,7 +140,7 @@ class RetryNeighboursTest {
   }
 
   @Test
-  void soDoesAServiceThatNumberedInstancesNeed() {
+  void aServiceThatNumberedInstancesNeedReturnsToAnAvoidedNode() {
     breakThePoolForTenMinutes(
         service("pool", it -> it.prefers("n1", 100)),
         service(
@@ -155,7 +155,7 @@ class RetryNeighboursTest {
 
   @ParameterizedTest
   @CsvSource({"100, 0, false", "100, 0, true", "0, 100, false", "0, 100, true"})
-  void soDoesAnInstanceThatAnotherServiceNeedsPromotedThere(
+  void anInstanceReturnsToAnAvoidedNodeIfAnotherServiceNeedsItPromotedThere(
       int poolPrefers, int apiPrefers, boolean ordered) {
     nodes.add("n3");
     breakThePoolForTenMinutes(
@@ -175,7 +175,7 @@ class RetryNeighboursTest {
   }
 
   @Test
-  void soDoesAnInstanceThatCanBePromotedNowhereElse() {
+  void anInstanceReturnsToAnAvoidedNodeIfItCanBePromotedNowhereElse() {
     nodes.add("n3");
     breakThePoolForTenMinutes(
         service(

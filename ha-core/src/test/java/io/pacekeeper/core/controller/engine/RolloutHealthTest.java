@@ -43,7 +43,7 @@ class RolloutHealthTest {
   }
 
   @Test
-  void soIsANodeWithALowerVersion() {
+  void aNodeWithALowerVersionIsAWarningOfAHealthyCluster() {
     deployments.start(release(OLD), "n1", "n2");
 
     deployments.roll(new Release("shop", 2, NEW), "n2");
@@ -61,7 +61,7 @@ class RolloutHealthTest {
   }
 
   @Test
-  void soDoesAChangeThatAllNodesHaveAndThatIsNotInForce() {
+  void aChangeThatAllNodesHaveAndThatIsNotInForceDegradesTheCluster() {
     deployments.start(release(OLD), "n1", "n2");
     deployments.roll(release(NEW), "n2");
 

@@ -43,14 +43,14 @@ class SparedClonesTest {
   }
 
   @Test
-  void notAfterThePolicyWasChanged() {
+  void aSingleServiceWaitsForASparedCloneAfterThePolicyWasChanged() {
     policy("stop");
 
     assertThatTheSingleServiceWaits();
   }
 
   @Test
-  void notAfterANewNameHasJoined() {
+  void aSingleServiceWaitsForASparedCloneAfterANewNameHasJoined() {
     shop.start(CLONE, "n3");
     shop.pass(60);
     assertThat(shop.status().warnings()).anyMatch(it -> it.contains("pk fence confirm n2"));
@@ -59,7 +59,7 @@ class SparedClonesTest {
   }
 
   @Test
-  void notAfterOtherJvmsHaveTakenItsNameUntilItIsConfirmedDead() {
+  void aSingleServiceWaitsUntilTheLostJvmIsConfirmedDeadAlthoughOthersHaveTakenItsName() {
     String lost = shop.cluster.lease("n2").incarnation();
     shop.start(CLONE, "n2");
     shop.roll(CLONE, "n2");
@@ -71,7 +71,7 @@ class SparedClonesTest {
   }
 
   @Test
-  void notAfterADeviceHasFencedTheNextJvmWithItsName() {
+  void aSingleServiceWaitsForTheLostJvmAfterADeviceHasFencedTheNextOneWithItsName() {
     shop.start(CLONE, "n2");
     LeaseDocument lease = shop.cluster.lease("n2");
     shop.crash("n2");

@@ -116,7 +116,7 @@ class StandbyHealthTest {
   }
 
   @Test
-  void butNotOneThatMustNotBePromoted() {
+  void aStandbyThatMustNotBePromotedIsNotEnough() {
     start(service("db").prefers("n3", -Score.INFINITY, Role.PROMOTED));
 
     report("db", -1, "n2");
@@ -161,7 +161,7 @@ class StandbyHealthTest {
   }
 
   @Test
-  void andSoAfterASwitchover() {
+  void afterASwitchoverTheStandbysHaveHalfAMinute() {
     start(service("db"));
     hosts.pass(40);
 

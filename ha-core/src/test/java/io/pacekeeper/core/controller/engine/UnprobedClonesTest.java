@@ -121,7 +121,7 @@ class UnprobedClonesTest {
   }
 
   @Test
-  void norDoesANodeThatReturnsAfterIt() {
+  void aNodeThatReturnsAfterAMaintenanceChangesNothing() {
     start("address");
     maintenance(true);
     hosts.leave("n1");

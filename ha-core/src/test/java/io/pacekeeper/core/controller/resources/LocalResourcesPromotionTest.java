@@ -256,7 +256,7 @@ class LocalResourcesPromotionTest {
   }
 
   @Test
-  void soHasAReplicaThatFailsBeforeTheOrderOfItsPromotionArrives() {
+  void aReplicaThatFailsBeforeTheOrderOfItsPromotionArrivesHasHadItsTurn() {
     bench.hasDefaultRulesFor("db");
     bench.isStarted(1, "db", 1);
     bench.serviceFailed("db", 1, "no primary to follow");
@@ -268,7 +268,7 @@ class LocalResourcesPromotionTest {
   }
 
   @Test
-  void soHasAReplicaWhoseStartFails() {
+  void aReplicaWhoseStartFailsHasHadItsTurn() {
     bench.hasDefaultRulesFor("db");
     bench.order(1, start(1, "db"));
 
