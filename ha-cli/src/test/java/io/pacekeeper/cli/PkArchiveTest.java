@@ -85,7 +85,7 @@ class PkArchiveTest {
   }
 
   @Test
-  void soIsOneThatWasCutShort() throws Exception {
+  void anArchiveThatWasCutShortIsWrittenAgain() throws Exception {
     Path archive = writeArchive();
     FileTime time = Files.getLastModifiedTime(archive);
     archive.toFile().setWritable(true);

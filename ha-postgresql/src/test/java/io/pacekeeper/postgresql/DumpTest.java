@@ -49,7 +49,7 @@ class DumpTest extends OnPostgres {
   }
 
   @Test
-  void soIsARestoreIntoASchemaThatAWaitingNodeHasCreated() throws Exception {
+  void aRestoreIntoASchemaThatAWaitingNodeHasCreatedIsNoticed() throws Exception {
     create(attached(url));
     dump();
     emptyDatabase();

@@ -398,7 +398,7 @@ class ExactlyOnceTest extends OnPostgres {
   }
 
   @Test
-  void soDoesOneThatTimesOutWhileItWaitsForAConnection() {
+  void aRunThatTimesOutWhileItWaitsForAConnectionKeepsItsDueTime() {
     join(
         Job.fixedRate(
                 "billing",
@@ -422,7 +422,7 @@ class ExactlyOnceTest extends OnPostgres {
 
   @ParameterizedTest
   @ValueSource(strings = {"serialization_failure", "deadlock_detected"})
-  void soDoesOneThatIsRolledBackInFavourOfAnotherTransaction(String error) throws SQLException {
+  void aRunThatIsRolledBackInAConflictKeepsItsDueTime(String error) throws SQLException {
     Ending conflict =
         (run, work) -> work.createStatement().execute("do 'begin raise " + error + "; end'");
 

@@ -91,7 +91,7 @@ class NewPrimaryTest extends OnPostgres {
 
   @Test
   @Tag("thorough")
-  void norDoesASwitchoverOfAMinuteOnThePromisesOfPeers() throws Exception {
+  void aSwitchoverOfAMinuteOnThePromisesOfPeersStopsAndWithholdsNothing() throws Exception {
     Shop shop = shop(usual -> usual.peerPort(0).peerAddress("127.0.0.1"));
     soon()
         .until(() ->

@@ -105,7 +105,7 @@ class NewTimelineTest extends OnPostgres {
   }
 
   @Test
-  void norDoesAReplicaThatLacksCommitsWhichTheNodesRemember() throws Exception {
+  void aFailoverToAReplicaThatLacksCommitsWhichTheNodesRememberLosesNoDueTime() throws Exception {
     replica.stop();
     awaitChargeAfter(Instant.now().plus(RATE));
     server.crash();

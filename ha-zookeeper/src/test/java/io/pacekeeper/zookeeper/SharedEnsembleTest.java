@@ -90,7 +90,7 @@ class SharedEnsembleTest {
   }
 
   @Test
-  void aZnodeInsideTheClusterIsNamedToo() throws Exception {
+  void aDeniedCreateNamesTheZnodeAndTheRightsToGrant() throws Exception {
     giveTheTeam("/teams/shop", Perms.READ | Perms.WRITE);
 
     assertThatThrownBy(() -> node().chroot("/teams").joinTimeout(Duration.ofSeconds(2)).join())

@@ -54,7 +54,7 @@ class StatusAdviceTest extends AdviceFixture {
   }
 
   @Test
-  void soIsOneThatItsCodeDeclaresAsUnmanaged() {
+  void aServiceThatItsCodeDeclaresAsUnmanagedBecomesManaged() {
     start(service("ledger").managed(false));
     follow("pk resource manage", status());
   }

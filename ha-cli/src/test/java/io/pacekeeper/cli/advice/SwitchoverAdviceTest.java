@@ -126,7 +126,7 @@ class SwitchoverAdviceTest extends AdviceFixture {
   }
 
   @Test
-  void soIsAReplicaBesideWhichTheServiceMustNotRun() {
+  void aReplicaBesideWhichTheServiceMustNotRunIsPassedOver() {
     start("start on node1", node -> List.of(db(), besidePrimary(ledger(node)).avoids("node2")));
 
     followTo("node3", status());

@@ -64,7 +64,7 @@ class ImportBehaviourTest {
 
   @Tag("thorough")
   @Test
-  void soDoPacemakersOwnScenarios() throws Exception {
+  void pacemakersOwnScenariosGoOnWorking() throws Exception {
     Path scenarios = ImportConformanceTest.SCENARIOS;
     assumeTrue(Files.isDirectory(scenarios), "skipped: there are no scenarios in " + scenarios);
     Pattern wanted =

@@ -188,7 +188,7 @@ class FenceCommandTest {
 
   @Test
   @Tag("slow")
-  void soIsOneWithoutASuccessorAlthoughItsLeaseIsOver() {
+  void aLostJvmWithACloneAndNoSuccessorIsConfirmedAlthoughItsLeaseIsOver() {
     loseAJvmWithAClone();
     assertThat(pk("status").out()).contains("pk fence confirm cut");
     assertThat(pk("resource", "forget", "cache").err())

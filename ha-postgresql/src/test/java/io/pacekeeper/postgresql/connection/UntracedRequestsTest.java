@@ -38,7 +38,7 @@ class UntracedRequestsTest {
   }
 
   @Test
-  void soDoesADriverThatCannotRunTheQuery() throws Exception {
+  void aDriverThatCannotRunTheQueryGetsTheRequestOnce() throws Exception {
     assertThat(insertAndRead(Set.of("executeWithFlags"))).containsExactly("it's {fn ?}");
     assertThat(traced).containsExactly("execute");
   }

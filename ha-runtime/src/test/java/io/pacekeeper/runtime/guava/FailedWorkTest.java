@@ -111,7 +111,7 @@ class FailedWorkTest {
 
   @ParameterizedTest(name = "periodic: {0}")
   @ValueSource(booleans = {false, true})
-  void norIsOneThatHasSuppressedAnotherOfTheWork(boolean periodic) throws Exception {
+  void anExceptionOfTheWorkThatSuppressesAnotherIsNoFailedStop(boolean periodic) throws Exception {
     work =
         () -> {
           IOException failure = new IOException("cannot write");

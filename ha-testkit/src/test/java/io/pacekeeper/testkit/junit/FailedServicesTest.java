@@ -151,7 +151,7 @@ class FailedServicesTest {
   }
 
   @RepeatedTest(5)
-  void norDoesWorkAtTheMomentOfTheKill() {
+  void workAtTheMomentOfAKillDoesNotCount() {
     try (TestCluster cluster = TestCluster.inMemory(2)) {
       Resource.Body busy =
           activation -> {

@@ -331,7 +331,7 @@ class JobsOfAServiceTest {
   }
 
   @Test
-  void soIsThatOfAJobThatAReleaseRemoves() {
+  void theWaitOfAJobThatAReleaseRemovesIsARolloutAndNoFailure() {
     String home = start("single");
     String updated = cluster.addNode(node -> node.resource(AnnotatedResource.of(new Ledger())));
 

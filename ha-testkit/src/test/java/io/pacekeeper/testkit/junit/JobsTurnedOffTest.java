@@ -81,7 +81,7 @@ class JobsTurnedOffTest {
   }
 
   @Test
-  void norIfTheNodesOfTheRolloutHaveNewNames() {
+  void theyMissNothingIfTheNodesOfTheRolloutHaveNewNames() {
     cluster.rollOutWithNewNames(release(new Off()));
     turnOnAndAwait(6);
 

@@ -123,13 +123,13 @@ class LiveMigrationTest {
 
   @Test
   @Tag("slow")
-  void soDoesOneThatTakesTooLong(TestCluster cluster) {
+  void aServiceThatTakesTooLongToReturnItsStateMovesWithoutIt(TestCluster cluster) {
     leaving = () -> new CompletableFuture<byte[]>().get();
     assertMovesWithoutState(cluster, "timed out");
   }
 
   @Test
-  void soDoesOneWhoseStateIsTooLarge(TestCluster cluster) {
+  void aServiceWhoseStateIsTooLargeMovesWithoutIt(TestCluster cluster) {
     leaving = () -> new byte[65_537];
     assertMovesWithoutState(cluster, "65537 bytes, and the limit is 65536");
   }

@@ -50,7 +50,7 @@ class OfflineNodesTest {
   }
 
   @Test
-  void soDoesARuleOnItsName() {
+  void aRuleOnTheNameStillCountsForAnOfflineNode() {
     Diagnosis diagnosis = loseTheWest(one -> one.prefersWhere("#uname ne node3", -Score.INFINITY));
 
     assertThat(diagnosis.cause()).contains("on node2: offline; rule #uname ne node3");

@@ -341,7 +341,7 @@ class StageOperationsTest {
   }
 
   @Test
-  void soIsATimeoutOfGet() {
+  void aTimeoutOfGetInAStartIsNamedInAWarning() {
     Resource.Opener impatient =
         activation -> {
           if (nodes.attempt()) {

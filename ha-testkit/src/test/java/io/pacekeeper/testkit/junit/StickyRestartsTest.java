@@ -163,7 +163,7 @@ class StickyRestartsTest {
   }
 
   @Test
-  void soDoesAServiceWithoutAnyConstraint() {
+  void aServiceWithoutAnyConstraintStaysInARestartOnRequest() {
     start(service("gateway"));
     admin.move("gateway", "node3").apply();
     starts.clear();

@@ -124,7 +124,7 @@ class RepeatedFailuresTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void norDoesTheServiceWaitForThePauseOfAnotherNode(boolean cloned) {
+  void aServiceThatHasWorkedForAMinuteDoesNotWaitForThePauseOfAnotherNode(boolean cloned) {
     shop = new SickCluster(2, it -> cloned ? it.cloned(clone -> {}) : it);
     shop.failing.addAll(List.of("start node2", "monitor node2"));
     for (int i = 0; i < 8; i++) {

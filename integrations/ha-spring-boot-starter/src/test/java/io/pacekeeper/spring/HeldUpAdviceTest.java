@@ -164,7 +164,7 @@ class HeldUpAdviceTest {
   }
 
   @Test
-  void soDoesADemotionBeforeItsTimeout() throws Exception {
+  void aDemotionRunsOnceWithoutItsAdviceBeforeItsTimeout() throws Exception {
     ResourceAgent agent = heldUpIn("demote", new Ledger());
     agent.start(activation);
     agent.promote(activation);

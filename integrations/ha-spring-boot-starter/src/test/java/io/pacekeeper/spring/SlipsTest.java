@@ -84,7 +84,7 @@ class SlipsTest {
   }
 
   @Test
-  void soIsAMisspeltChroot() {
+  void aMisspeltChrootIsRefusedAndBothRemediesWork() {
     String refusal = refusal("pacekeeper.root=/staging");
 
     assertThat(refusal).contains("as it is, remove it;");
@@ -99,7 +99,7 @@ class SlipsTest {
         "pacekeeper.credentials",
         "PACEKEEPER_CREDENTIAL_FILE"
       })
-  void soIsAMisspeltCredentialsFile(String key) throws IOException {
+  void aMisspeltCredentialsFileIsRefusedAndTheRemedyWorks(String key) throws IOException {
     String file = Files.writeString(folder.resolve("secret"), "shop:swordfish").toString();
     String refusal = refusal(key + "=" + file);
 

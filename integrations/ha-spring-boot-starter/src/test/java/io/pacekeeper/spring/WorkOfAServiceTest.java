@@ -135,7 +135,7 @@ class WorkOfAServiceTest {
   }
 
   @Test
-  void soIsAnyScheduleWithoutEnableScheduling() {
+  void anyScheduleIsAllowedWithoutEnableScheduling() {
     contexts.start(Reminding.class);
 
     assertThat(contexts.resources()).hasSize(1);

@@ -67,7 +67,7 @@ class StoreOutageTest {
   }
 
   @Test
-  void norDoesOneThatAnOlderReleaseHasKeptInAFileBesideItsAttributes() throws Exception {
+  void aScoreThatAnOlderReleaseHasKeptInAFileDoesNotReplaceALowerOne() throws Exception {
     monitor("true");
     host.close();
     Path root = folder.resolve("node1");
@@ -83,7 +83,7 @@ class StoreOutageTest {
   }
 
   @Test
-  void norOneThatAPrimaryGetsBack() throws Exception {
+  void aScoreThatAPrimaryGetsBackDoesNotReplaceALowerOne() throws Exception {
     host.run(db("crm_master -v 10"), Operation.PROMOTE);
     joinAgain(true);
     store.beforeCommit = this::ruleOut;

@@ -88,7 +88,7 @@ class UnansweredCallsTest {
   }
 
   @Test
-  void soDoesOneForADamagedDocument() {
+  void aCallForADamagedDocumentWaitsUntilTheTimeout() {
     store.damage(DocumentKey.node("Node2"));
 
     assertTimesOut(DROP_STANDBY, "no JSON");
@@ -122,7 +122,7 @@ class UnansweredCallsTest {
   }
 
   @Test
-  void norDoesADaemonOnceItsActionHasEnded() throws Exception {
+  void aDaemonDoesNotWaitOnceItsActionHasEnded() throws Exception {
     run("(PK_CALLS=/proc crm_master -D; echo $? >status) >/dev/null 2>&1 &", Operation.START);
 
     await()

@@ -39,7 +39,7 @@ class AllFeaturesTest {
   }
 
   @Test
-  void soDoTheHistoriesThatOnceFoundFaults() {
+  void theHistoriesThatOnceFoundFaultsKeepTheInvariantsAndHeal() {
     assertThat(LongStream.of(FOUND_BEFORE).parallel().map(seed -> history(seed).run()))
         .allMatch(events -> events > 100);
   }

@@ -26,7 +26,7 @@ class ContradictionsTest {
   }
 
   @Test
-  void soItDoesInTheHistoriesThatOnceFoundFaults() {
+  void theClusterGoesOnAndHealsInTheHistoriesThatOnceFoundFaults() {
     run(LongStream.of(FOUND_BEFORE));
   }
 

@@ -156,7 +156,7 @@ class PromotionHistoriesTest {
   }
 
   @Test
-  void norDoesALongOneOnThePromisesOfPeers() {
+  void aLongSwitchoverOnThePromisesOfPeersStopsNothing() {
     start(true);
 
     switchOver(LEASE.multipliedBy(5));
@@ -194,7 +194,7 @@ class PromotionHistoriesTest {
   }
 
   @Test
-  void soIsTheWaitForANodeThatComesLateAndKnowsOfALoss() {
+  void theWaitForANodeThatComesLateAndKnowsOfALossIsPartOfTheHold() {
     start(false);
     SimulatedNode late = other();
     known().stream().filter(node -> node != late).forEach(node -> cutOff(node, ofMillis(700)));
@@ -240,7 +240,7 @@ class PromotionHistoriesTest {
   }
 
   @Test
-  void norDoesOneThatHasFoundNoDc() {
+  void aNodeThatIsUnknownToTheNewPrimaryAndHasFoundNoDcRunsNothingBesideTheOthers() {
     start(false);
     known().forEach(SimulatedNode::leave);
     cluster.runFor(ofSeconds(3));

@@ -43,7 +43,7 @@ class LivesTest {
   }
 
   @Test
-  void soItIsWithCheckpointsAndNoneIsLost() {
+  void withCheckpointsWhatCanRunRunsTheStatusTellsTheTruthAndNoCheckpointIsLost() {
     live(SEEDS.oneIn(5), true);
   }
 

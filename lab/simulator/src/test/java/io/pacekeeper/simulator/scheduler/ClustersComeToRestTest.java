@@ -49,17 +49,17 @@ class ClustersComeToRestTest {
   }
 
   @Test
-  void soDoesOneWhoseDeclarationsContradictEachOther() {
+  void aClusterWhoseDeclarationsContradictEachOtherComesToRest() {
     assertRest(CLUSTERS.oneIn(4), RandomCluster::any);
   }
 
   @Test
-  void soDoesOneWithTicketsAndEveryKindOfGroup() {
+  void aClusterWithTicketsAndEveryKindOfGroupComesToRest() {
     assertRest(CLUSTERS.oneIn(4), RandomCluster::withAllFeatures);
   }
 
   @Test
-  void soDoesOneInWhichEverythingHasReachedTheLimitOfMoves() {
+  void aClusterInWhichEverythingHasReachedTheLimitOfMovesComesToRest() {
     assertRest(CLUSTERS.oneIn(10), RandomCluster::restless);
   }
 
