@@ -337,7 +337,7 @@ class ShedLockGuideTest {
     assertThat(node.awaitActive("report", WAIT)).isTrue();
     await().atMost(WAIT).until(() -> node.status().health() == ClusterStatus.Health.HEALTHY);
 
-    node.admin().trigger(inGuide("trigger\\(\"(.*?)\"").get(0)).apply();
+    node.admin().runJob(inGuide("runJob\\(\"(.*?)\"").get(0)).apply();
 
     await()
         .atMost(WAIT)
