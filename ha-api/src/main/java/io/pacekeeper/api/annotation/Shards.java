@@ -60,6 +60,15 @@ import java.lang.annotation.Target;
  *   <li>If you remove a service that has checkpoints, the cluster remembers its number of shards
  *       until {@code pk checkpoint reset}.
  * </ul>
+ *
+ * <p>If the cluster has no room for a service's new shards, new members of its group wait too, as
+ * do new services whose constraints name it, but the rest of the release takes effect. An existing
+ * service that asks for too many instances keeps its old number.
+ *
+ * <p>A node refuses to join if one service needs over 5,000 new checkpoints, or if it turns on
+ * checkpoints for running shards and they do not fit. That stops a rollout at its first node. So
+ * turn checkpoints on in a rollout. For disabled shards, or through {@code HaNode.add}, nothing is
+ * checked beforehand, and the excess starts fail.
  */
 @Documented
 @Inherited

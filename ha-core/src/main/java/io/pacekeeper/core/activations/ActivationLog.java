@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  * part of the node's report. Activations that have not ended are in the report's resource states
  * instead. Times are by the node's wall clock, to the millisecond.
  *
+ * <p>The web page draws its timeline from these logs alone. The cluster's history would hide
+ * outages and show false ones, because it has what the DC ordered: orders are dropped, and a node
+ * stops its resources by itself when its lease ends. An entry of the DC for each start and stop
+ * would cost a transaction after each failover. The DC copies the log of a departed node into the
+ * history, so that it outlives the node's removal.
+ *
  * @param begun when the log was created; distinguishes it from another log under the same node name
  * @param completeFrom the log contains every activation that ended after this time
  * @param servicesCompleteFrom the log contains every activation of an unsharded service that ended

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * <p>So while the job is not declared, the DC sets the flag {@link Claim#outlived} on the request.
  * When the job returns, that flag makes the status warn of the old pause.
  *
- * <p>See {@code docs/design/deployments.md#a-pause-outlives-its-resource}.
+ * <p>Comparing times instead would depend on clocks.
  */
 public final class DroppedStops {
   private DroppedStops() {}

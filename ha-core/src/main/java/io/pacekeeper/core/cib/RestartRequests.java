@@ -18,7 +18,9 @@ import java.util.function.BiPredicate;
  * Recognizes and ends requests to restart a resource. Such a request is a {@link Claim} that stops
  * the resource. The DC removes the claim after the stop, so that the resource starts again.
  *
- * <p>See {@code docs/design/commands.md#the-dc-finishes-a-restart}.
+ * <p>If the caller disabled the resource and then enabled it, the resource would stay down whenever
+ * the caller died in between. The request has no stages, so a new DC needs nothing but the
+ * documents.
  */
 public final class RestartRequests {
   /**

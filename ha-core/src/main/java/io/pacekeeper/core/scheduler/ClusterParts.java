@@ -29,7 +29,7 @@ import java.util.function.ToIntBiFunction;
  * the resources that {@linkplain Survey any move may affect}, and the resources that {@linkplain
  * MoveReach constraints tie to these}. All other resources only count as load on their nodes.
  *
- * <p>See {@code docs/design/scheduler.md#trying-a-move}.
+ * <p>If capacities count, a move can displace any resource, so the whole cluster is decided.
  */
 final class ClusterParts implements MoveTrials {
   private record Report(String node, String name, ResourceState state) {}

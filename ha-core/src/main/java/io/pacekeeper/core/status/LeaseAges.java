@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The status warns after about half of a lease, and shows the node as unclean from when the node
  * begins to stop its services. On PostgreSQL, this needs version 2 of the schema.
  *
- * <p>See {@code docs/design/lease.md#how-the-status-knows-that-a-lease-is-old}.
+ * <p>Commands decide without these ages, which rest on wall clocks.
  */
 final class LeaseAges {
   private final LeaseTimes times;

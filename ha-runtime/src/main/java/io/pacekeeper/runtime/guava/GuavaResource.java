@@ -28,6 +28,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Normally, the node lets an {@code AbstractService} finish its start before it calls {@code
  * stopAsync()}. To be told of a stop during the start, override {@code doCancelStart()}. You need
  * that override even if your start only polls {@code state()}.
+ *
+ * <p>An exception of {@code run()} or {@code runOneIteration()} during the stop does no harm,
+ * provided that Guava's warnings in {@code java.util.logging} are on, because only they show
+ * whether {@code shutDown()} has thrown too.
  */
 public final class GuavaResource {
   private static final SafeLog LOG = new SafeLog(GuavaResource.class);

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  * of code that was still running. That line is also left out if a pause of the JVM has made the
  * halt late.
  *
- * <p>See {@code docs/design/companion.md#saying-why}.
+ * <p>The JVM cannot store the reason, because the store is often the cause. The watchdog thread
+ * waits for at most a quarter of the kill budget. A halt that a pause has made late still waits
+ * briefly for the cause to be printed, even across the collections of a full heap. The services get
+ * the same moments between the pauses, and only the companion or the kernel's timer prevents that.
  */
 final class LastWords {
   private static final SafeLog LOG = new SafeLog(LeaseWatchdog.class);

@@ -57,7 +57,18 @@ import java.util.SortedMap;
  * answer.
  *
  * <p>A call usually notices at once that the store is unreachable, but needs 4 s if the store has
- * only just stopped answering. Allow for those 4 s in the timeouts of monitors.
+ * only just stopped answering. Allow for those 4 s in the timeouts of monitors. What happens then
+ * depends on the caller:
+ *
+ * <ul>
+ *   <li>The node ends a recurring monitor, and counts no failure.
+ *   <li>It ends a probe, and probes again. The resource is blocked meanwhile.
+ *   <li>In a stop or demotion, reads return the last known values. The node keeps its own transient
+ *       attributes for later, and other writes fail with status 102.
+ *   <li>In a start, promotion, reload or notification, the call waits. The start of a promotable
+ *       clone without {@code clone-max} waits for the store even if it calls no tool.
+ *   <li>The call of a daemon between actions fails with status 102.
+ * </ul>
  *
  * <p>The status warns if an agent calls a tool in an unsupported way, or by its path in {@code
  * /usr/sbin}. The node attribute {@code #unsupported-INSTANCE} shows an instance's first
@@ -75,8 +86,9 @@ import java.util.SortedMap;
  * attribute of its node. The history records the values of {@code #notice-INSTANCE} and {@code
  * #warning-INSTANCE}, and the status shows the latter as a warning while that instance runs there.
  *
- * <p>A node's restart normally clears its transient attributes. If a resource keeps running in
- * maintenance during the restart, two kinds are restored:
+ * <p>A node's restart normally clears its transient attributes, so an agent should set them again
+ * in its probe or monitor. If a resource keeps running in maintenance during the restart, two kinds
+ * are restored:
  *
  * <ul>
  *   <li>Attributes that a non-promotable resource has set on its own node without dampening.
@@ -97,6 +109,11 @@ import java.util.SortedMap;
  * in the current transition. A new transition begins after a failure, or when another primary is
  * chosen. If one more instance starts or stops during a transition, it is added to the lists, and
  * the transition goes on.
+ *
+ * <p>Throughout a switchover from host1 to host2, {@code demote} names host1 and {@code promote}
+ * names host2, even if the DC changes. The lists stay fixed like this only while instances times
+ * nodes, summed over all notified clones, is at most 1,000. Beyond that, they show only the active
+ * instances and the remaining actions, and the status warns.
  *
  * <p>An instance is notified before its own demotion and stop, even if it has failed or there is no
  * DC. The stop after a failed probe is announced as part of a restart.

@@ -21,6 +21,10 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * <p>Spring may cache several contexts, but only the context in use runs its services. When a test
  * returns to a cached context, that context's services start again, so wait for them in each test
  * class. Their new fencing tokens are higher than those of all other contexts.
+ *
+ * <p>If test classes run in parallel, give each context its own database, because a shared one
+ * would accept only the newest token. With {@code TestExecutionListeners}, set {@code mergeMode =
+ * MERGE_WITH_DEFAULTS}, or the node of a cached context may not start again.
  */
 @Documented
 @Inherited

@@ -36,6 +36,22 @@ import org.awaitility.core.ConditionFactory;
 /**
  * Evidence nodes in JVMs of their own, to be broken: killed, paused, or left without the ZooKeeper
  * server, which is in this JVM. Nothing that breaks them starts them again unless it is said here.
+ *
+ * <p>A GC pause of the test is an outage for the nodes, which with a lease of 3 s can stop their
+ * services after 1.3 s. To keep a test from being flaky:
+ *
+ * <ul>
+ *   <li>Give it a lease of at least 10 s unless it is tagged {@code thorough}, because Maven tests
+ *       other modules at the same time.
+ *   <li>Mark it {@code Isolated} if its lease is short, because other tests cause long garbage
+ *       collections.
+ *   <li>Wait for its initial state with {@code awaitSpread}, {@code busyNode} or {@code
+ *       awaitActiveOn}.
+ * </ul>
+ *
+ * <p>The extension {@code NodeOutputs} adds each node's last lines to a failure. To see whether a
+ * machine suits a lease of 3 s with peers, run {@code PeerClusterTest#withoutAFault*} beside your
+ * own load, with {@code -Pthorough -Dpacekeeper.minutes=20 -Dtests.timeout=1500}.
  */
 final class EvidenceCluster implements AutoCloseable {
   static final String NAME = "evidence";

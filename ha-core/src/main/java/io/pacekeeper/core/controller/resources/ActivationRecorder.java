@@ -23,8 +23,6 @@ import org.jspecify.annotations.Nullable;
  * the cluster's history. The log is stored in the node's reports to the DC, which are written
  * anyway, so it never causes a write of its own. When the node joins again, it continues the log of
  * its last report.
- *
- * <p>See {@code docs/design/commands.md#nodes-record-what-ran}.
  */
 public final class ActivationRecorder {
   /** How many resources are named in an entry about the lease. */

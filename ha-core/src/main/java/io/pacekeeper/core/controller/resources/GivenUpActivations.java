@@ -14,8 +14,6 @@ import org.jspecify.annotations.Nullable;
  * Usually the application asks for that. The node also gives up the primary role of a resource that
  * keeps failing as primary. The node reports each release to the cluster until the release expires,
  * or until the resource has started on this node again.
- *
- * <p>See {@code docs/design/scheduler.md#giving-up-a-resource}.
  */
 final class GivenUpActivations {
   private final Duration lasts;

@@ -33,6 +33,25 @@ import org.jspecify.annotations.Nullable;
  * <p>A one-off command that joins briefly would be mistaken for a node that was replaced. So such
  * commands must set {@code pacekeeper.enabled=false}.
  *
+ * <p>A wrong count never lets anything run twice, but it has these effects:
+ *
+ * <ul>
+ *   <li>A worker's service is dropped if all web nodes of its application are new or have another
+ *       version, and one more joins just as the worker leaves, because that looks like a rollout. A
+ *       restart of over 30 s counts as one node less, and then one more. Separate application names
+ *       avoid this.
+ *   <li>It is also dropped if all workers leave within a day after equally many web nodes first
+ *       came, and the two share a service, because that looks like a blue-green deployment. For a
+ *       single worker, the time is 15 minutes.
+ *   <li>Any new name replaces a crashed node whose services other nodes have, even if it was meant
+ *       as an addition.
+ *   <li>A removed service stays wanted if its last node crashed. Without a new version, it also
+ *       stays if the rollout was undone halfway, if it was slow and changed the number of nodes or
+ *       all services, or if blue and green overlapped for longer than those times.
+ *   <li>A lost host stays listed if another node leaves between the arrival of its replacement and
+ *       the confirmation of its loss.
+ * </ul>
+ *
  * <p>See {@code docs/design/deployments.md#forgetting-nodes}.
  */
 final class Headcount {

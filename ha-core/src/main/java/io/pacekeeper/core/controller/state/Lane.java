@@ -11,7 +11,14 @@ import com.google.common.collect.Multiset;
  * for its timeouts. So an eighth of the slots is reserved: an operation may take one of those only
  * if it is not a retry, and its resource holds no other slot.
  *
- * <p>See {@code docs/design/scheduler.md#slots-for-operations}.
+ * <p>A node has {@code operationThreads} slots for starts, as many for monitors, and as many for
+ * stops. {@code batch-limit} and {@code node-action-limit} are slots too, in which the starts of
+ * shards take turns with their stops. A free slot goes to a first attempt before a retry, and then
+ * to the resource that holds the fewest. However, a resource without a slot may make one retry
+ * without yielding. An abandoned health check holds no slot.
+ *
+ * <p>Stops that a node decides by itself may use every slot, and there are 1,000 while the lease is
+ * ending, because a second round would not fit into the stop budget.
  */
 public final class Lane {
   private static final int KEPT_ONE_IN = 8;

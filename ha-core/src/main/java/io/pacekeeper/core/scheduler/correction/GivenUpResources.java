@@ -28,8 +28,6 @@ import java.util.stream.Stream;
  * <p>The bans are derived from the nodes' reports in each decision. A stored ban would keep the
  * resource down if the other node died. While such a ban exists, which is for {@code releaseTime}
  * at most, a decision takes two to three times as long.
- *
- * <p>See {@code docs/design/scheduler.md#giving-up-a-resource}.
  */
 public final class GivenUpResources {
   /** The id of these bans, which users see in the explanation of a placement. */

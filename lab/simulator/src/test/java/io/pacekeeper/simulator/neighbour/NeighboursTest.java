@@ -14,6 +14,12 @@ import org.junit.jupiter.api.Test;
 /**
  * Wide histories under the three rules. A replay prints its history.
  *
+ * <p>The cluster recovers lost services first, then retries failed ones, and balances shards last.
+ * A service stops only for a cause that concerns it or its dependencies, or to make room for one
+ * that has no other node. It waits for an unrelated stop only if it needs the capacity, and its
+ * monitor begins at most a second late. The cluster never chooses a move that leaves fewer services
+ * running.
+ *
  * <p>The rules limit what one resource may cost the others, and are checked at each order,
  * operation and second. The clusters mix services, clones and up to 320 shards with chains of
  * ordering constraints, one-way constraints, a group, a colocation, priorities, preferences, tight

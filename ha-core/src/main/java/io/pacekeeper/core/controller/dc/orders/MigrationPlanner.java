@@ -29,7 +29,10 @@ import org.jspecify.annotations.Nullable;
  * <p>The number of concurrent migrations and the total size of their states are limited, because
  * ZooKeeper limits the size of a write.
  *
- * <p>See {@code docs/design/scheduler.md#live-migration}.
+ * <p>In Pacemaker, a migrating resource is briefly active on both nodes. A hypervisor can guarantee
+ * that only one side works, but a Java service cannot. With a stop and a start, leases, fencing
+ * tokens and ordering constraints hold unchanged. In exchange, the service pauses as in any move,
+ * and its dependents restart.
  */
 final class MigrationPlanner {
   /** How much Base64 all open starts may carry, because one transaction may have to write them. */
