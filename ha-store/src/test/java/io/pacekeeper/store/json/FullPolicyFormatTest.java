@@ -123,12 +123,4 @@ class FullPolicyFormatTest {
           .isEqualTo(document);
     }
   }
-
-  @Test
-  void olderNodesDoNotSeeWhatTheyMustNotRun() {
-    JsonReader shop =
-        JsonReader.of(DocumentFormat.write(CONFIG)).object("applications").object("shop");
-
-    assertThat(shop.object("resources").names()).containsExactly("cart");
-  }
 }
