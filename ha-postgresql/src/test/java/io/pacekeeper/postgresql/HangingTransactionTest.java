@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.pacekeeper.api.Activation;
 import io.pacekeeper.api.Checkpoints;
+import io.pacekeeper.api.ClusterStatus;
 import io.pacekeeper.api.HaNode;
 import io.pacekeeper.api.Resource;
 import io.pacekeeper.api.ResourceAgent;
@@ -185,8 +186,12 @@ class HangingTransactionTest extends OnPostgres {
     HaNode a = closing(node(url, "a").resource(clone).join());
     nth(0, promotions);
     HaNode b = closing(node(url, "b").resource(clone).join());
-    // Without a running replica, the role would wait for its last primary.
-    soon().until(() -> b.isActive("ledger"));
+    // Until the store shows a running replica, the role would wait for its last primary.
+    soon()
+        .until(() ->
+            b.status().resources().stream()
+                .flatMap(resource -> resource.active().stream())
+                .anyMatch(one -> one.node().equals("b") && one.phase() == ClusterStatus.Phase.STARTED));
     a.admin().standby("a").apply();
     assertThat(nth(1, promotions).checkpoints().get("offset")).contains("1");
   }
