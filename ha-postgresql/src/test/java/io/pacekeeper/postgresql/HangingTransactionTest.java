@@ -191,7 +191,8 @@ class HangingTransactionTest extends OnPostgres {
         .until(() ->
             b.status().resources().stream()
                 .flatMap(resource -> resource.active().stream())
-                .anyMatch(one -> one.node().equals("b") && one.phase() == ClusterStatus.Phase.STARTED));
+                .anyMatch(
+                    one -> one.node().equals("b") && one.phase() == ClusterStatus.Phase.STARTED));
     a.admin().standby("a").apply();
     assertThat(nth(1, promotions).checkpoints().get("offset")).contains("1");
   }
