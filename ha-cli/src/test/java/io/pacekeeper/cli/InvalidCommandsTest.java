@@ -88,6 +88,11 @@ class InvalidCommandsTest {
             .cluster("shop")
             .credentials("hacluster", "horse".toCharArray())
             .connect();
+    // The DC copies the last command into the history a little later.
+    await()
+        .atMost(TIMEOUT)
+        .until(() ->
+            String.valueOf(documents().get(DocumentKey.HISTORY)).contains("history-limit=50"));
   }
 
   private static String path(String file) {
