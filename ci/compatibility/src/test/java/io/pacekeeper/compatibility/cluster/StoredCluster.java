@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.Iterables;
+import io.pacekeeper.compatibility.FormerFields;
 import io.pacekeeper.compatibility.Release;
 import io.pacekeeper.core.document.Stored;
 import io.pacekeeper.store.json.DocumentFormat;
@@ -187,7 +188,7 @@ final class StoredCluster implements AutoCloseable {
     for (Map.Entry<String, String> znode : ZooKeeperTree.data(documents).entrySet()) {
       if (znode.getValue().startsWith("{")) {
         JsonNode now = today.getOrDefault(znode.getKey(), JSON.missingNode());
-        ObjectNode recorded = (ObjectNode) JSON.readTree(znode.getValue());
+        ObjectNode recorded = FormerFields.merged((ObjectNode) JSON.readTree(znode.getValue()));
         recorded.remove("mark"); // The store adds it to a lease.
         JsonComparison.missing(recorded, now)
             .forEach(field -> lost.add(znode.getKey() + " " + field));

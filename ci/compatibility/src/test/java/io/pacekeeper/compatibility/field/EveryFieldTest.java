@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.pacekeeper.api.HaException;
+import io.pacekeeper.compatibility.FormerFields;
 import io.pacekeeper.compatibility.Release;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,9 @@ class EveryFieldTest {
           "lease with witnesses/margin=.*",
           "job/ledger/\\d+/open/reason=INTERRUPTED",
           // Only 0.3.0 used it. The store keeps it as an unknown field.
-          ".*/stoodBy/.*");
+          ".*/stoodBy/.*",
+          // Only versions up to 0.10.0 set it, and it is kept in the same way.
+          "config/keepsLeases=.*");
 
   @TempDir private Path folder;
 
@@ -54,7 +57,7 @@ class EveryFieldTest {
     Format<?> format = sample.format(folder);
 
     assertThat(Field.allOf(format.named(format.rewritten(sample.stored()))))
-        .containsAll(fieldsOf(sample));
+        .containsAll(fieldsOf(sample, FormerFields.merged(format.named(sample.stored()))));
   }
 
   @ParameterizedTest
@@ -132,7 +135,11 @@ class EveryFieldTest {
   }
 
   private List<Field> fieldsOf(Sample sample) {
-    return Field.allOf(sample.format(folder).named(sample.stored())).stream()
+    return fieldsOf(sample, sample.format(folder).named(sample.stored()));
+  }
+
+  private static List<Field> fieldsOf(Sample sample, ObjectNode json) {
+    return Field.allOf(json).stream()
         .filter(field -> IGNORED.stream().noneMatch((sample.name() + field)::matches))
         .toList();
   }

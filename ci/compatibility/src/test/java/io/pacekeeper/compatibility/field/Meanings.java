@@ -28,7 +28,6 @@ final class Meanings {
               ".*/(type|format|sha256)=.*",
               "\\w+/change/.*",
               ".*/onFail=restart",
-              "config/keepsLeases=.*", // Nothing reads it any more.
               "input/.*/operation=fence",
               "node/(standby|maintenance)=.*",
               "lease/(fencing|witnesses/holder)/by=.*",
