@@ -53,19 +53,23 @@ final class LateReporter implements DeathReporter {
   public void open(Log reporterLog) {
     log = reporterLog;
     reporterLog.obstacle(CONNECTING);
-    timer.accept(MAX_DELAY, opened::get);
+    timer.accept(MAX_DELAY, this::load);
   }
 
   @Override
   public void follow(OuterWatchdog.Watched watched) {
     if (watched.incarnation() != null && !joined) {
       joined = true;
-      timer.accept(AFTER_JOINING, opened::get);
+      timer.accept(AFTER_JOINING, this::load);
     }
     if (watched.armed() && !armed) {
       armed = true;
-      timer.accept(AFTER_ARMING, opened::get);
+      timer.accept(AFTER_ARMING, this::load);
     }
+  }
+
+  private void load() {
+    var _ = opened.get();
   }
 
   private DeathReporter create() {
