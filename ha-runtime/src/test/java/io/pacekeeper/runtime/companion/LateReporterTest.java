@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.pacekeeper.runtime.companion.OuterWatchdog.Watched;
 import java.time.Duration;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class LateReporterTest {
   private final List<String> calls = new CopyOnWriteArrayList<>();
-  private final SortedMap<Duration, Runnable> timers = new TreeMap<>();
+  private final NavigableMap<Duration, Runnable> timers = new TreeMap<>();
   private final Semaphore loading = new Semaphore(1);
   private final LateReporter late = new LateReporter(this::load, timers::put);
 
