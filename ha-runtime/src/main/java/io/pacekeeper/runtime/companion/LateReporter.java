@@ -27,7 +27,7 @@ final class LateReporter implements DeathReporter {
 
   private final Supplier<DeathReporter> factory;
   private final BiConsumer<Duration, Runnable> timer;
-  private final Supplier<DeathReporter> opened = Suppliers.memoize(this::create);
+  private final Supplier<DeathReporter> opened = Suppliers.memoize(this::create)::get;
   private volatile @Nullable Log log;
   private volatile @Nullable String explanation;
 
