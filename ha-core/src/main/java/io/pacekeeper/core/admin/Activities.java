@@ -15,6 +15,7 @@ import io.pacekeeper.core.cib.Primaries;
 import io.pacekeeper.core.document.PromotionState.Stage;
 import io.pacekeeper.core.document.ResourceState;
 import io.pacekeeper.core.protocol.InstanceName;
+import io.pacekeeper.core.scheduler.Transition.ResourceAction;
 import io.pacekeeper.core.status.ClusterView;
 import java.util.Collection;
 import java.util.HashSet;
@@ -150,7 +151,17 @@ public final class Activities {
         || (names.stream()
                 .flatMap(name -> of(view, name).stream())
                 .noneMatch(Activities::isUnderWay)
+            && !awaitsStart(view, names)
             && started(view.cib(), names).equals(started(view.atRest(), names)));
+  }
+
+  /** This takes one decision, whereas finding the state at rest takes several. */
+  private static boolean awaitsStart(ClusterView view, Set<String> names) {
+    return view.play(view.cib()).iterator().next().transition().actions().stream()
+        .anyMatch(action ->
+            action instanceof ResourceAction start
+                && start.operation() == Operation.START
+                && InstanceName.isOfAny(start.resource(), names));
   }
 
   private static Set<List<Object>> started(Cib cib, Set<String> names) {
