@@ -22,6 +22,11 @@ import java.util.SortedMap;
  * that failure bans the resource from the node, and the ban expires only if the resource has a
  * {@code failure-timeout}. Run {@code pk resource cleanup} after the repair.
  *
+ * <p>A resource whose probe has failed is blocked. A ticket or a target role can still stop it
+ * where it is known to run. They can also stop what it needs, such as its disk, even on a host
+ * where it may be running unseen. If an earlier JVM of the node may have left it running, {@code pk
+ * resource delete} refuses, and a revoked ticket with {@code loss-policy=fence} fences the host.
+ *
  * <p>The following sections are for those who write or port an agent.
  *
  * <h2>Environment</h2>

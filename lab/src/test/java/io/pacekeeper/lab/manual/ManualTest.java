@@ -50,6 +50,9 @@ class ManualTest {
     assertThat(unknown).isEmpty();
   }
 
+  private static final String TOO_MANY_WORDS =
+      "words; delete what is outdated or said twice, and do not compress sentences";
+
   @Test
   void everySectionThatAMessageNamesIsOnItsPage() throws IOException {
     Pattern advice = Pattern.compile("\"([\\w ]+)\" on the manual's page \"(\\w+)\"");
@@ -101,18 +104,24 @@ class ManualTest {
   }
 
   @Test
-  void allPagesTogetherStayBelowTheirCap() throws IOException {
-    // Test data is no page.
-    List<Path> pages = filesBelow(ROOT, "\\..*|target|test|java", ".*\\.md");
-    int words = 0;
-    for (Path page : pages) {
-      words += Files.readString(page).strip().split("\\s+").length;
-    }
+  void theReadmeAndThePagesForUsersStayBelowTheirCap() throws IOException {
+    assertThat(words(true)).as(TOO_MANY_WORDS).isBetween(1, 54_000);
+  }
 
-    assertThat(pages).contains(ROOT.resolve("CHANGELOG.md"), DOCS.resolve("design/lease.md"));
-    assertThat(words)
-        .as("words; delete what is outdated or said twice, and do not compress sentences")
-        .isLessThanOrEqualTo(85_700);
+  @Test
+  void allOtherPagesStayBelowTheirCap() throws IOException {
+    assertThat(words(false)).as(TOO_MANY_WORDS).isBetween(1, 29_000);
+  }
+
+  private static int words(boolean forUsers) throws IOException {
+    int words = 0;
+    // Test data is no page.
+    for (Path page : filesBelow(ROOT, "\\..*|target|test|java", ".*\\.md")) {
+      if (forUsers == (page.equals(ROOT.resolve("README.md")) || DOCS.equals(page.getParent()))) {
+        words += Files.readString(page).strip().split("\\s+").length;
+      }
+    }
+    return words;
   }
 
   private static List<Path> filesBelow(Path folder, String skippedFolders, String names)
