@@ -14,8 +14,8 @@ import java.util.function.Consumer;
  * @param constraints the constraints, in order
  * @param tags the names that stand for several resources: tags and templates
  * @param resourceDefaults the default meta attributes of resources
- * @param resourceParameterDefaults what parameters are where a resource does not say
- * @param operationDefaults what attributes of operations are where an operation does not say
+ * @param resourceParameterDefaults the default parameters of resources
+ * @param operationDefaults the default attributes of operations
  * @param tickets the state of the tickets
  * @param status what is known of each node, in the order in which it was written
  */
