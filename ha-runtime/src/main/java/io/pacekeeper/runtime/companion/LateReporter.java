@@ -27,7 +27,11 @@ final class LateReporter implements DeathReporter {
 
   private final Supplier<DeathReporter> factory;
   private final BiConsumer<Duration, Runnable> timer;
-  private final Supplier<DeathReporter> opened = Suppliers.memoize(this::create)::get;
+
+  // In Guava 19 this is not a supplier of the JDK.
+  private final com.google.common.base.Supplier<DeathReporter> opened =
+      Suppliers.memoize(this::create);
+
   private volatile @Nullable Log log;
   private volatile @Nullable String explanation;
 
