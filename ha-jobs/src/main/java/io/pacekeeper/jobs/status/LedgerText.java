@@ -12,6 +12,7 @@ import io.pacekeeper.jobs.status.JobStatus.Result;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.StringJoiner;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -146,7 +147,7 @@ public final class LedgerText {
   public static <T> T read(String line, Function<String[], T> parser) {
     try {
       return parser.apply(line.split("\t", -1));
-    } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+    } catch (IllegalArgumentException | IndexOutOfBoundsException | NoSuchElementException e) {
       throw JobStatus.damaged("a line of its ledger", line, e);
     }
   }

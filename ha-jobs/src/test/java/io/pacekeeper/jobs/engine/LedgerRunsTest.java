@@ -99,4 +99,10 @@ class LedgerRunsTest {
     assertThatThrownBy(() -> LedgerText.parse(List.of("open\tsoon")))
         .hasMessageContaining("pk checkpoint reset");
   }
+
+  @Test
+  void aLedgerIsDamagedIfItsFirstOpenDueTimeHasNoSchedule() {
+    assertThatThrownBy(() -> LedgerText.parse(List.of("open\t0\t0\t1\tMISSED\t0\t\t")))
+        .hasMessageContaining("pk checkpoint reset");
+  }
 }
