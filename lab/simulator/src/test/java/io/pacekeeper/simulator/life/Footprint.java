@@ -82,7 +82,9 @@ final class Footprint {
   /** The simulator remembers everything, and is left out. */
   private static boolean isOfProduct(Class<?> type) {
     String name = type.getName();
-    return name.startsWith("io.pacekeeper.") && !name.startsWith("io.pacekeeper.testkit.");
+    return name.startsWith("io.pacekeeper.")
+        && !name.startsWith("io.pacekeeper.testkit.")
+        && !name.startsWith("io.pacekeeper.simulator.");
   }
 
   private static @Nullable Object read(Field field, Object of) {
