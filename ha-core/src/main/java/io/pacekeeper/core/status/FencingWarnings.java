@@ -1,6 +1,7 @@
 package io.pacekeeper.core.status;
 
 import io.pacekeeper.api.fencing.FencingAction;
+import io.pacekeeper.api.fencing.FencingResult.Outcome;
 import io.pacekeeper.api.status.Warning.Kind;
 import io.pacekeeper.core.document.DocumentKey;
 import io.pacekeeper.core.document.FencingDocument;
@@ -121,8 +122,10 @@ final class FencingWarnings {
     // be the "on" that follows a failed "off", and naming it would suggest that the "off" had
     // succeeded.
     FencingDocument.Attempt cut = history.lastFailedCut(open.incarnation());
-    String power =
-        history.unfinishedReboot(open.incarnation()) == null ? "" : "; the host may be off or on";
+    boolean mayBeOff =
+        history.unfinishedReboot(open.incarnation()) != null
+            || (cut != null && cut.outcome() == Outcome.UNKNOWN);
+    String power = mayBeOff ? "; the host may be off or on" : "";
     return last == null || last.isAbandoned() || cut == null
         ? Problem.brief(request + power, "if that lasts, see pk fence history " + node)
         : Problem.of(

@@ -1,6 +1,7 @@
 package io.pacekeeper.simulator.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.pacekeeper.simulator.fencing.FencingHistory;
 import io.pacekeeper.simulator.seed.Seeds;
@@ -22,6 +23,11 @@ class RebootHistoriesTest {
     if (!SEEDS.isReplay()) {
       assertThat(cuts).as("hosts that a device has switched off").isGreaterThan(SEEDS.count() / 2);
     }
+  }
+
+  @Test
+  void theStatusSaysThatAHostMayBeOffWhileAnOnFollowsAnOffThatTimedOut() {
+    assertThatNoException().isThrownBy(() -> run(17995715160113L));
   }
 
   private static long run(long seed) {
