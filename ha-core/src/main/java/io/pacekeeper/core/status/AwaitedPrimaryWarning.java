@@ -47,7 +47,10 @@ final class AwaitedPrimaryWarning {
       ReplicaScores known = ReplicaScores.of(id, last, cib.replicaScores());
       Vacancy vacancy = known == null ? null : known.vacancy();
       Replicas replicas = vacancy == null ? null : AwaitedInstance.replicasOf(id, indexed.get());
-      if (vacancy == null || replicas == null || restartsInPlace(replicas, indexed.get())) {
+      if (vacancy == null
+          || replicas == null
+          || allAreForbidden(replicas)
+          || restartsInPlace(replicas, indexed.get())) {
         continue;
       }
       DecisionIndex index = indexed.get();
@@ -66,6 +69,11 @@ final class AwaitedPrimaryWarning {
       }
     }
     return warnings;
+  }
+
+  /** Then constraints hold the role back, and the end of the wait would promote nothing. */
+  private static boolean allAreForbidden(Replicas replicas) {
+    return !replicas.forbidden().isEmpty() && replicas.allowed().findAny().isEmpty();
   }
 
   /** Such a primary is promoted again as soon as it has started, so nothing waits. */

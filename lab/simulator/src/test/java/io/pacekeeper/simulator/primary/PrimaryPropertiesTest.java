@@ -62,7 +62,8 @@ class PrimaryPropertiesTest {
     "200412, an address that once failed to start on all replicas is tried again after a standby",
     "201084, a replaced primary takes over from the other one, whose promotion is older",
     "300006, the advised move is accepted although the address has had its turn there",
-    "300124, the status names the next replica if a constraint rules out the first"
+    "300124, the status names the next replica if a constraint rules out the first",
+    "17995711600028, the status promises no promotion that constraints forbid"
   })
   void aRareDrawKeepsTheProperties(long seed, String what) {
     assertThat(Incident.play(Draw.of(seed), line -> {})).as(what).isEmpty();
