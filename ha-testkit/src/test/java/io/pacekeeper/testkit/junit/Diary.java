@@ -22,6 +22,8 @@ final class Diary {
     STOP_FAILED,
     /** A node was killed or has halted. The service is empty. */
     LOST,
+    /** A lost node was started again. The service is empty. */
+    RESTARTED,
     /** For people who read the diary. The service holds the text. */
     REMARK
   }
@@ -85,7 +87,7 @@ final class Diary {
       case STARTED -> running.put(service, node);
       case STOPPED -> running.remove(service, node);
       case LOST -> running.values().removeIf(node::equals);
-      case START_FAILED, STOP_FAILED, REMARK -> {}
+      case START_FAILED, STOP_FAILED, RESTARTED, REMARK -> {}
     }
   }
 

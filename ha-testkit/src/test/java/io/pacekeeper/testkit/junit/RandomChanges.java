@@ -166,7 +166,7 @@ final class RandomChanges implements AutoCloseable {
     }
     for (String node : List.copyOf(down)) {
       if (down.size() > 1 || random.nextBoolean()) {
-        diary.remark("restart " + node);
+        diary.add(Kind.RESTARTED, "", node);
         down.remove(node);
         surviveHalts(() -> cluster.restart(node));
       }

@@ -181,9 +181,11 @@ final class ReasonJudge {
         truths.add("the stop of %s failed on %s".formatted(line.service(), line.node()));
       }
     }
+    // A request may end while a start is under way, or while a failover waits for a lease.
+    List<Line> awaited = diary.between(since.minusSeconds(30), since, this::isLoss);
+    Instant begun = awaited.isEmpty() ? since : awaited.getFirst().at();
     for (Wish wish : diary.wishes) {
-      // A request may end while the start that it has caused is under way.
-      if (wish.overlaps(since.minusSeconds(2), move.at()) && concerns(wish, move.name())) {
+      if (wish.overlaps(begun.minusSeconds(2), move.at()) && concerns(wish, move.name())) {
         boolean ended = !wish.until.isAfter(move.at().plusSeconds(1));
         truths.addAll(wordings(wish, ended));
       }
@@ -268,9 +270,16 @@ final class ReasonJudge {
       }
     }
     List<String> family = RandomChanges.family(move.name());
+    // If a service could only move when a node returned, an earlier failure is not the reason.
+    Instant justBefore =
+        diary
+            .last(stopped, line -> line.kind() == Kind.RESTARTED)
+            .map(Line::at)
+            .filter(stopped.minusSeconds(1)::isBefore)
+            .orElse(stopped.minusSeconds(1));
     return diary
         .between(
-            stopped.minusSeconds(1),
+            justBefore,
             stopped,
             line -> line.kind() == Kind.START_FAILED && family.contains(line.service()))
         .stream()
