@@ -17,6 +17,7 @@ import io.pacekeeper.core.protocol.InstanceName;
 import io.pacekeeper.core.status.ClusterHistory;
 import io.pacekeeper.core.status.ClusterView;
 import io.pacekeeper.core.status.ServiceTimeline;
+import io.pacekeeper.simulator.cluster.Patience;
 import io.pacekeeper.simulator.cluster.SeededRandom;
 import io.pacekeeper.simulator.cluster.SimulatedAdministrator;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
@@ -368,12 +369,12 @@ final class Life {
   }
 
   private void rest(Duration atMost, boolean failuresCount) {
-    Duration end = now().plus(atMost);
+    Patience patience = new Patience(cluster, atMost);
     process(asker()).post(new Input.LocationsWanted());
     cluster.scheduler().stall(0);
     pass(QUIET);
     for (String wrong = verdict(failuresCount); wrong != null; wrong = verdict(failuresCount)) {
-      if (now().compareTo(end) >= 0) {
+      if (patience.isOver()) {
         throw new AssertionError(wrong);
       }
       pass(LOOK);

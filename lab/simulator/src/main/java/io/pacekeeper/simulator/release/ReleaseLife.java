@@ -2,6 +2,7 @@ package io.pacekeeper.simulator.release;
 
 import io.pacekeeper.api.ClusterStatus.Membership;
 import io.pacekeeper.api.ClusterStatus.NodeStatus;
+import io.pacekeeper.simulator.cluster.Patience;
 import io.pacekeeper.simulator.cluster.SimulatedCluster;
 import io.pacekeeper.simulator.cluster.SimulatedProcess;
 import io.pacekeeper.simulator.invariant.Happening;
@@ -124,12 +125,12 @@ final class ReleaseLife {
   private void judge(Check check) {
     awaitReconnection();
     tell(check);
-    Duration end = now().plus(Stage.PATIENCE);
+    Patience patience = new Patience(cluster, Stage.PATIENCE);
     cluster.runFor(SETTLES.minus(Monitors.LONGEST));
     cluster.behaviour().behave(); // Slow monitors would blur their intervals.
     cluster.runFor(Monitors.LONGEST);
     for (String wrong = verdict(check); wrong != null; wrong = verdict(check)) {
-      if (now().compareTo(end) >= 0) {
+      if (patience.isOver()) {
         throw new AssertionError((check == Check.SETTLE ? "Mixed: " : "Rest: ") + wrong);
       }
       cluster.runFor(LOOK);

@@ -26,10 +26,11 @@ import org.junit.jupiter.api.Test;
  * cluster cannot tell whether a node is gone for good.
  *
  * <p>Whenever the cluster is left alone, the checks of {@code Judge} must pass within two minutes,
- * or within seven if a node is broken and the others still have bans. Each life also checks the
- * simulator's invariants, and every tenth checks that equal inputs give equal decisions. A life
- * that fails prints its seed, its story and the command that replays it. The mutants whose names
- * begin with {@code lives-} are faults that the lives must find.
+ * or within seven if a node is broken and the others still have bans. {@code Patience} adds the
+ * time for which the role of a primary may wait. Each life also checks the simulator's invariants,
+ * and every tenth checks that equal inputs give equal decisions. A life that fails prints its seed,
+ * its story and the command that replays it. The mutants whose names begin with {@code lives-} are
+ * faults that the lives must find.
  */
 @Tag("slow")
 class LivesTest {
