@@ -71,7 +71,9 @@ final class AwaitedPrimaryWarning {
     return warnings;
   }
 
-  /** Then constraints hold the role back, and the end of the wait would promote nothing. */
+  /**
+   * If constraints forbid promoting any available instance, the end of the wait changes nothing.
+   */
   private static boolean allAreForbidden(Replicas replicas) {
     return !replicas.forbidden().isEmpty() && replicas.allowed().findAny().isEmpty();
   }

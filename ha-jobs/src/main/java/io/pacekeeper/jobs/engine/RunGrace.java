@@ -8,9 +8,9 @@ import java.time.Instant;
 /**
  * Computes a run's grace period: how long the run may continue after its node has lost the lease,
  * so that a short outage of the store does not interrupt a long run. After a failover, the job's
- * next node waits for the grace period to end. That wait must not delay the next run, so the grace
- * period is at most half the time to the next due time, and is shortened as that time comes near.
- * For example, a job that runs every ten minutes gets at most five minutes.
+ * next node waits for the grace period to end. That wait should not delay the next run, so the
+ * grace period is at most half the time to the next due time, and is shortened as that time comes
+ * near. For example, a job that runs every ten minutes gets at most five minutes.
  */
 final class RunGrace {
   /**
